@@ -212,10 +212,8 @@ public final class CleaningReplay {
                 .filter(
                     each -> !request.supposesPass() || BEYOND_SUPPOSITION.contains(each.kind())),
             cleaner.retention().stream())
-        .map(
-            each ->
-                new CleaningReport.Reason(
-                    each.kind().id(), each.bytes(), each.why(), each.outlook()))
+        .map(each ->
+            new CleaningReport.Reason(each.kind().id(), each.bytes(), each.why(), each.outlook()))
         .toList();
   }
 

@@ -262,25 +262,23 @@ public final class ClusterComparison {
     resolver.unread().forEach(partition -> uncompared.add(uncompared(partition, List.of())));
     resolver
         .leftOut()
-        .forEach(
-            (partition, brokers) -> {
-              if (!placement(partition).isKnown()) {
-                uncompared.add(
-                    new Uncompared(
-                        partition,
-                        brokers.size(),
-                        brokers.stream()
-                            .map(
-                                broker ->
-                                    new NotExamined(
-                                        broker,
-                                        Shown.partition(partition),
-                                        "its recovery-point-offset-checkpoint lists this partition, but the directory is"
-                                            + " missing; check whether it was left out of the copy",
-                                        true))
-                            .toList()));
-              }
-            });
+        .forEach((partition, brokers) -> {
+          if (!placement(partition).isKnown()) {
+            uncompared.add(
+                new Uncompared(
+                    partition,
+                    brokers.size(),
+                    brokers.stream()
+                        .map(broker ->
+                            new NotExamined(
+                                broker,
+                                Shown.partition(partition),
+                                "its recovery-point-offset-checkpoint lists this partition, but the directory is"
+                                    + " missing; check whether it was left out of the copy",
+                                true))
+                        .toList()));
+          }
+        });
     offline()
         .forEach((partition, note) -> uncompared.add(new Uncompared(partition, 0, List.of(note))));
     return uncompared;
@@ -320,10 +318,9 @@ public final class ClusterComparison {
         missing
             .note(node -> witnesses.copies().hasMovedDuringCopy(partition, node), List.of())
             .filter(NotExamined::leavesVerdictOpen)
-            .map(
-                note ->
-                    new NotExamined(
-                        null, Shown.partition(partition) + ": " + note.what(), note.why(), true))
+            .map(note ->
+                new NotExamined(
+                    null, Shown.partition(partition) + ": " + note.what(), note.why(), true))
             .stream()
             .toList(),
         missing.listed().stream().map(Coverage.MissingReplica::nodeId).toList());
@@ -338,15 +335,14 @@ public final class ClusterComparison {
     Outcomes all = compareByLoss(partitions, progress);
     return new Outcomes(
         all.partitions().stream()
-            .map(
-                each ->
-                    new Outcome(
-                        each.partition(),
-                        each.report()
-                            .map(report -> ListedFindings.in(report, request.listedFindings())),
-                        each.failures(),
-                        each.notes(),
-                        each.result()))
+            .map(each ->
+                new Outcome(
+                    each.partition(),
+                    each.report()
+                        .map(report -> ListedFindings.in(report, request.listedFindings())),
+                    each.failures(),
+                    each.notes(),
+                    each.result()))
             .toList(),
         all.failures(),
         all.notes());
@@ -522,14 +518,13 @@ public final class ClusterComparison {
         .map(Finding::replica)
         .distinct()
         .filter(resolver::mayLeaveOutPartitionsOf)
-        .map(
-            broker ->
-                new NotExamined(
-                        broker,
-                        "other partitions",
-                        "they were not compared, and the same outage may have affected them",
-                        false)
-                    .withCause(NotExamined.Cause.REST_OF_BROKER))
+        .map(broker ->
+            new NotExamined(
+                    broker,
+                    "other partitions",
+                    "they were not compared, and the same outage may have affected them",
+                    false)
+                .withCause(NotExamined.Cause.REST_OF_BROKER))
         .toList();
   }
 

@@ -85,14 +85,13 @@ final class ComparedPartitions {
         .filter(each -> each.certainty() == FindingCertainty.PROVEN)
         .map(Finding::replica)
         .distinct()
-        .forEach(
-            replica ->
-                notes.add(
-                    new NotExamined(
-                        replica,
-                        "what consumers of " + Shown.partition(partition.partition()) + " get",
-                        "the replica's transaction index contradicts its markers, so it may serve aborted records; run logdiff on the log dirs of all brokers for the repair",
-                        true)));
+        .forEach(replica ->
+            notes.add(
+                new NotExamined(
+                    replica,
+                    "what consumers of " + Shown.partition(partition.partition()) + " get",
+                    "the replica's transaction index contradicts its markers, so it may serve aborted records; run logdiff on the log dirs of all brokers for the repair",
+                    true)));
   }
 
   /** By the names of the partitions that were compared. */
@@ -102,10 +101,9 @@ final class ComparedPartitions {
 
   List<LostMarker> lostMarkers() {
     return assessments.values().stream()
-        .flatMap(
-            each ->
-                EachMarker.in(each.findings()).stream()
-                    .flatMap(finding -> LostMarker.of(finding, each)))
+        .flatMap(each ->
+            EachMarker.in(each.findings()).stream()
+                .flatMap(finding -> LostMarker.of(finding, each)))
         .toList();
   }
 

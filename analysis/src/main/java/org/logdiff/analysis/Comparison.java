@@ -108,13 +108,12 @@ public final class Comparison {
         report,
         partitions,
         partitions.stream()
-            .filter(
-                each ->
-                    !each.assessment().findings().isEmpty()
-                        || each.assessment().isPausedByPlan()
-                        || each.assessment().replicas().stream()
-                            .anyMatch(each.assessment()::mustBeCopiedFirst)
-                        || !StartOrder.behind(each.assessment()).isEmpty())
+            .filter(each ->
+                !each.assessment().findings().isEmpty()
+                    || each.assessment().isPausedByPlan()
+                    || each.assessment().replicas().stream()
+                        .anyMatch(each.assessment()::mustBeCopiedFirst)
+                    || !StartOrder.behind(each.assessment()).isEmpty())
             .toList());
   }
 

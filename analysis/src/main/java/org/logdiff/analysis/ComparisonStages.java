@@ -80,12 +80,10 @@ final class ComparisonStages {
 
   private List<TopicPartition> postponed() {
     return examined.values().stream()
-        .filter(
-            each ->
-                each.draft()
-                    .filter(
-                        draft -> FurtherKeys.lackFindings(draft.findings()) || draft.lacksAnswers())
-                    .isPresent())
+        .filter(each ->
+            each.draft()
+                .filter(draft -> FurtherKeys.lackFindings(draft.findings()) || draft.lacksAnswers())
+                .isPresent())
         .map(Unfinished::partition)
         .toList();
   }

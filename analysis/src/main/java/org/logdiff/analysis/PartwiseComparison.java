@@ -191,10 +191,8 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
     Witnesses witnesses = last.cluster().witnesses();
     return last.examined().partitions().stream()
         .flatMap(each -> each.draft().stream())
-        .anyMatch(
-            draft ->
-                Readers.mayChange(
-                    draft, witnesses.eventsOf(draft.topicPartition(), draft.topicId())));
+        .anyMatch(draft ->
+            Readers.mayChange(draft, witnesses.eventsOf(draft.topicPartition(), draft.topicId())));
   }
 
   @Override
@@ -221,9 +219,8 @@ final class PartwiseComparison<R> implements ComparisonInParts<R> {
     last.examined().partitions().forEach(each -> outcomes.put(each.partition(), each));
     cluster
         .uncompared()
-        .forEach(
-            each ->
-                uncompared.computeIfAbsent(each.partition(), any -> new ArrayList<>()).add(each));
+        .forEach(each ->
+            uncompared.computeIfAbsent(each.partition(), any -> new ArrayList<>()).add(each));
     failures.addAll(cluster.failures());
     notes.addAll(cluster.notes());
     notes.addAll(last.ofWitnesses());

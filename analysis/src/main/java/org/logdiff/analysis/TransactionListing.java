@@ -243,10 +243,9 @@ public final class TransactionListing {
             judged
                 .sibling()
                 .map(Siblings.Answer::decision)
-                .map(
-                    decision ->
-                        new SiblingStatement(
-                            decision.isCommit(), decision.text(), decision.assumptions()));
+                .map(decision ->
+                    new SiblingStatement(
+                        decision.isCommit(), decision.text(), decision.assumptions()));
       }
       if (open.isEmpty() || isListed(data.producerId())) {
         statement(judged, outlooks.coordinator()).ifPresent(coordinator::add);
@@ -268,9 +267,8 @@ public final class TransactionListing {
             facts.aborted().stream()
                 .filter(data -> !isOnlyOpen() && isAskedFor(data.producerId()))
                 .map(data -> outlooks.abort(choice.source(), data))
-                .filter(
-                    abort ->
-                        abort.isTimeout() || listedMarkers.contains(abort.data().marker().offset()))
+                .filter(abort ->
+                    abort.isTimeout() || listedMarkers.contains(abort.data().marker().offset()))
                 .toList(),
             LostMarker.onAll(held.toString(), replica.name(), lost, open)
                 .filter(each -> isAskedFor(each.producerId()))
@@ -293,15 +291,14 @@ public final class TransactionListing {
     return Optional.of(log.of(data.producerId()))
         .filter(all -> !all.isEmpty())
         .map(all -> all.get(all.size() - 1))
-        .map(
-            last ->
-                new CoordinatorStatement(
-                    data.producerId(),
-                    last,
-                    judged.outcome(),
-                    outlook.reason() == Outlook.Reason.LATE_DATA
-                        ? Optional.of(data.markerBefore().offset())
-                        : Optional.empty()));
+        .map(last ->
+            new CoordinatorStatement(
+                data.producerId(),
+                last,
+                judged.outcome(),
+                outlook.reason() == Outlook.Reason.LATE_DATA
+                    ? Optional.of(data.markerBefore().offset())
+                    : Optional.empty()));
   }
 
   private TransactionsReport report() {

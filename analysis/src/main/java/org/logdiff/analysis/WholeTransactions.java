@@ -126,33 +126,30 @@ public final class WholeTransactions {
                           + " partition, with one DIR and --partition"));
     }
     if (filter.open() || filter.aborted()) {
-      all.removeIf(
-          each ->
-              !(filter.open() && has(each, Outcome.OPEN))
-                  && !(filter.aborted()
-                      && (each.outcome() == Outcome.ABORTED || has(each, Outcome.ABORTED))));
+      all.removeIf(each ->
+          !(filter.open() && has(each, Outcome.OPEN))
+              && !(filter.aborted()
+                  && (each.outcome() == Outcome.ABORTED || has(each, Outcome.ABORTED))));
     }
     List<WholeTransaction> shown =
         IntStream.range(0, all.size())
-            .filter(
-                i ->
-                    i >= all.size() - listed
-                        || all.get(i).holdsInPart()
-                        || all.get(i).outcome() == Outcome.OPEN
-                        || has(all.get(i), Outcome.OPEN)
-                        || causeOf(all.get(i), digest)
-                            .filter(cause -> cause.kind() == AbortCause.Kind.TIMEOUT)
-                            .isPresent())
+            .filter(i ->
+                i >= all.size() - listed
+                    || all.get(i).holdsInPart()
+                    || all.get(i).outcome() == Outcome.OPEN
+                    || has(all.get(i), Outcome.OPEN)
+                    || causeOf(all.get(i), digest)
+                        .filter(cause -> cause.kind() == AbortCause.Kind.TIMEOUT)
+                        .isPresent())
             .mapToObj(all::get)
             .toList();
     Map<WholeFates.Ended, AbortCause> causes = new HashMap<>();
     for (WholeTransaction each : shown) {
       causeOf(each, digest)
-          .ifPresent(
-              cause ->
-                  causes.put(
-                      new WholeFates.Ended(each.producerId(), each.producerEpoch(), each.endedMs()),
-                      cause));
+          .ifPresent(cause ->
+              causes.put(
+                  new WholeFates.Ended(each.producerId(), each.producerEpoch(), each.endedMs()),
+                  cause));
     }
     WholeFates fates =
         new WholeFates(outlooks(view, directories, shown, names), causes, List.copyOf(lost));
@@ -203,11 +200,10 @@ public final class WholeTransactions {
             OptionalInt.empty(),
             names);
     return TransactionSurvey.run(view, request, Progress.NONE::advanced).blocked().stream()
-        .flatMap(
-            blocked ->
-                blocked.open().stream()
-                    .filter(outlook -> producerIds.contains(outlook.data().producerId()))
-                    .map(outlook -> new WholeFates.Open(blocked.partition(), outlook)))
+        .flatMap(blocked ->
+            blocked.open().stream()
+                .filter(outlook -> producerIds.contains(outlook.data().producerId()))
+                .map(outlook -> new WholeFates.Open(blocked.partition(), outlook)))
         .toList();
   }
 

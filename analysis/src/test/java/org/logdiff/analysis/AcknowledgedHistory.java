@@ -128,10 +128,9 @@ final class AcknowledgedHistory {
       if (wrongKeys.stream().anyMatch(wrong -> !wrong.contains(key))
           && saved
               .proposal()
-              .filter(
-                  each ->
-                      each.isProven()
-                          && !Objects.equals(truth.get(key), valueAt(each.valueOffset(), saved)))
+              .filter(each ->
+                  each.isProven()
+                      && !Objects.equals(truth.get(key), valueAt(each.valueOffset(), saved)))
               .isPresent()) {
         harmed.add(key);
       }

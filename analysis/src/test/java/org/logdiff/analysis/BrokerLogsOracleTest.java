@@ -113,17 +113,16 @@ class BrokerLogsOracleTest {
     for (int seed = 0; seed < Integer.getInteger("logdiff.holes", 25); seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       Map<String, String> holed = new TreeMap<>();
-      whole.forEach(
-          (name, text) -> {
-            List<String> lines = new ArrayList<>(text.lines().toList());
-            int from = random.nextInt(lines.size());
-            lines
-                .subList(
-                    random.nextInt(3) == 0 ? 0 : from,
-                    random.nextInt(3) == 0 ? lines.size() : random.nextInt(from, lines.size()))
-                .clear();
-            holed.put(name, String.join("\n", lines));
-          });
+      whole.forEach((name, text) -> {
+        List<String> lines = new ArrayList<>(text.lines().toList());
+        int from = random.nextInt(lines.size());
+        lines
+            .subList(
+                random.nextInt(3) == 0 ? 0 : from,
+                random.nextInt(3) == 0 ? lines.size() : random.nextInt(from, lines.size()))
+            .clear();
+        holed.put(name, String.join("\n", lines));
+      });
       PartitionReport report = compare(release, holed);
       assertFalse(
           report.background().premises().brokerLogs().contains("nothing could explain"),
@@ -144,13 +143,12 @@ class BrokerLogsOracleTest {
   void theLinesOfADeletedTopicOfTheSameNameAreLeftOut() throws IOException {
     Map<String, String> files = files("3.9.1");
     files("3.9.1")
-        .forEach(
-            (name, text) ->
-                files.put(
-                    "old-" + name,
-                    text.replaceAll("(?m)^\\d{4}", "2020")
-                        .replaceAll("Some\\([\\w-]{22}\\)", "Some(" + "x".repeat(22) + ")")
-                        .replace("ISR [1,3]", "ISR [1,2]")));
+        .forEach((name, text) ->
+            files.put(
+                "old-" + name,
+                text.replaceAll("(?m)^\\d{4}", "2020")
+                    .replaceAll("Some\\([\\w-]{22}\\)", "Some(" + "x".repeat(22) + ")")
+                    .replace("ISR [1,3]", "ISR [1,2]")));
     assertEquals(List.of("kafka1"), Trust.of(compare("3.9.1", files)).right());
   }
 
@@ -176,21 +174,20 @@ class BrokerLogsOracleTest {
   private static Set<String> kinds(Stream<String> lines) {
     return lines
         .flatMap(line -> LogMessage.in(line).stream())
-        .map(
-            message ->
-                message.pattern()
-                    + " "
-                    + message.node().isPresent()
-                    + Stream.of(
-                            "leaderEpoch",
-                            "partitionEpoch",
-                            "leader",
-                            "isr",
-                            "replicas",
-                            "offset",
-                            "highWatermark")
-                        .filter(field -> message.text(field).isPresent())
-                        .toList())
+        .map(message ->
+            message.pattern()
+                + " "
+                + message.node().isPresent()
+                + Stream.of(
+                        "leaderEpoch",
+                        "partitionEpoch",
+                        "leader",
+                        "isr",
+                        "replicas",
+                        "offset",
+                        "highWatermark")
+                    .filter(field -> message.text(field).isPresent())
+                    .toList())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

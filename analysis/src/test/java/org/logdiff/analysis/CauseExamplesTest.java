@@ -35,10 +35,9 @@ class CauseExamplesTest {
           .map(CAUSES::relativize)
           .filter(file -> file.getNameCount() == 2)
           .map(file -> file.toString().replace(".java", ""))
-          .filter(
-              name ->
-                  source(name).contains(" implements Cause")
-                      || source(name).contains(" implements OutcomeRule"))
+          .filter(name ->
+              source(name).contains(" implements Cause")
+                  || source(name).contains(" implements OutcomeRule"))
           .sorted()
           .toList()
           .stream();
@@ -69,13 +68,12 @@ class CauseExamplesTest {
     List<ReplicaState> replicas = example.aftermath().replicas();
     long endOffset = replicas.stream().mapToLong(ReplicaState::logEndOffset).max().orElseThrow();
     lines.add(row("offset", endOffset, Long::toString));
-    replicas.forEach(
-        replica ->
-            lines.add(
-                row(
-                    "kafka" + replica.nodeId(),
-                    replica.logEndOffset(),
-                    offset -> cell(replica, offset))));
+    replicas.forEach(replica ->
+        lines.add(
+            row(
+                "kafka" + replica.nodeId(),
+                replica.logEndOffset(),
+                offset -> cell(replica, offset))));
     lines.add("");
     ComparisonReport report = example.compare();
     report.partitions().get(0).findings().stream()

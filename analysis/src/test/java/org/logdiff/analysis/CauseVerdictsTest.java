@@ -54,10 +54,9 @@ class CauseVerdictsTest {
   static List<String> harms(WrittenCase written, ComparisonReport report) {
     return new HarmCheck(written.aftermath())
         .problems(report).stream()
-            .filter(
-                problem ->
-                    problem.startsWith(HarmCheck.Harm.TRUSTS_WRONG.name())
-                        || problem.startsWith(HarmCheck.Harm.DELETES_LIVING_KEY.name()))
+            .filter(problem ->
+                problem.startsWith(HarmCheck.Harm.TRUSTS_WRONG.name())
+                    || problem.startsWith(HarmCheck.Harm.DELETES_LIVING_KEY.name()))
             .toList();
   }
 }

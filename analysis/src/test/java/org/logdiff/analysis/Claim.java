@@ -14,11 +14,10 @@ record Claim(FindingKind kind, String replica, List<Fault> faults) {
     return Stream.concat(
         Stream.of(new Claim(finding.kind(), finding.replica(), List.of())),
         finding.readings().stream()
-            .map(
-                reading ->
-                    new Claim(
-                        reading.kind(),
-                        reading.replica() == null ? finding.replica() : reading.replica(),
-                        reading.faults())));
+            .map(reading ->
+                new Claim(
+                    reading.kind(),
+                    reading.replica() == null ? finding.replica() : reading.replica(),
+                    reading.faults())));
   }
 }

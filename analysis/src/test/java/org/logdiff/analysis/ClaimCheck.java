@@ -94,9 +94,8 @@ final class ClaimCheck {
     List<Claim> alternatives =
         Claim.of(finding)
             .skip(1)
-            .filter(
-                claim ->
-                    claim.kind() != finding.kind() || !isOwn(finding, claim) || isOfRecovery(claim))
+            .filter(claim ->
+                claim.kind() != finding.kind() || !isOwn(finding, claim) || isOfRecovery(claim))
             .filter(claim -> isTrue(finding, claim))
             .toList();
     if (alternatives.stream().anyMatch(claim -> isInSentence(finding, claim))) {
@@ -133,11 +132,10 @@ final class ClaimCheck {
     }
     return isOwn(finding, claim)
         && Missed.of(claim.kind())
-            .filter(
-                what ->
-                    finding.summary().contains(what.word)
-                        || (what != Missed.TOMBSTONE
-                            && finding.summary().contains(Missed.ANY_MARKER.word)))
+            .filter(what ->
+                finding.summary().contains(what.word)
+                    || (what != Missed.TOMBSTONE
+                        && finding.summary().contains(Missed.ANY_MARKER.word)))
             .isPresent();
   }
 
@@ -160,17 +158,13 @@ final class ClaimCheck {
   private Set<Long> missed(Finding finding, Claim claim) {
     Set<Long> offsets = new TreeSet<>();
     Missed.of(claim.kind())
-        .map(
-            what ->
-                what == Missed.TOMBSTONE
-                    ? tombstones(finding, claim)
-                    : markers(finding, claim, what))
+        .map(what ->
+            what == Missed.TOMBSTONE ? tombstones(finding, claim) : markers(finding, claim, what))
         .orElseGet(Stream::empty)
-        .filter(
-            offset ->
-                isOfRecovery(claim)
-                    ? isUndone(nodeId(claim), offset)
-                    : !hasFetched(nodeId(claim), offset))
+        .filter(offset ->
+            isOfRecovery(claim)
+                ? isUndone(nodeId(claim), offset)
+                : !hasFetched(nodeId(claim), offset))
         .forEach(offsets::add);
     return offsets;
   }
@@ -206,11 +200,10 @@ final class ClaimCheck {
             .orElse(List.of());
     return records()
         .filter(value -> value.key() != null && isAmong(value.offset(), values))
-        .flatMap(
-            value ->
-                records()
-                    .filter(later -> later.offset() > value.offset())
-                    .filter(later -> later.isTombstone() && value.key().equals(later.key())))
+        .flatMap(value ->
+            records()
+                .filter(later -> later.offset() > value.offset())
+                .filter(later -> later.isTombstone() && value.key().equals(later.key())))
         .filter(this::isCommitted)
         .map(ModelRecord::offset);
   }

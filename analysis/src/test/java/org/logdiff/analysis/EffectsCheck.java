@@ -72,11 +72,10 @@ final class EffectsCheck {
       case NOTHING, VALUE, TOMBSTONE ->
           (finding.key() == null ? keys : Set.of(key(finding)))
               .stream()
-                  .anyMatch(
-                      key ->
-                          isLast(effect, replica, key)
-                              && (seen.elsewhere() == null
-                                  || isLast(seen.elsewhere(), seen.elsewhere().replica(), key)));
+                  .anyMatch(key ->
+                      isLast(effect, replica, key)
+                          && (seen.elsewhere() == null
+                              || isLast(seen.elsewhere(), seen.elsewhere().replica(), key)));
     };
   }
 
@@ -166,10 +165,9 @@ final class EffectsCheck {
     return ConsumerView.of(state(replica), isolation).stream()
         .filter(record -> key.equals(record.key()))
         .reduce((earlier, later) -> later)
-        .map(
-            r ->
-                new Effect.Seen(
-                    r.isTombstone() ? Effect.Kind.TOMBSTONE : Effect.Kind.VALUE, r.offset()))
+        .map(r ->
+            new Effect.Seen(
+                r.isTombstone() ? Effect.Kind.TOMBSTONE : Effect.Kind.VALUE, r.offset()))
         .orElse(new Effect.Seen(Effect.Kind.NOTHING, -1));
   }
 

@@ -83,13 +83,12 @@ final class HarmCheck {
   /** Whether it is away, and all that it lacks is still on another that is away too. */
   boolean mayStillCatchUp(String replica) {
     return lacks.get(replica).stream()
-        .allMatch(
-            lack ->
-                lack instanceof Loss loss
-                    && loss.offset() >= aftermath.replica(loss.replica()).logEndOffset()
-                    && aftermath.replicas().stream()
-                        .filter(other -> !truth.parted().contains(other.nodeId()))
-                        .anyMatch(other -> holds(other, loss.offset())));
+        .allMatch(lack ->
+            lack instanceof Loss loss
+                && loss.offset() >= aftermath.replica(loss.replica()).logEndOffset()
+                && aftermath.replicas().stream()
+                    .filter(other -> !truth.parted().contains(other.nodeId()))
+                    .anyMatch(other -> holds(other, loss.offset())));
   }
 
   private static boolean holds(ReplicaState replica, long offset) {
@@ -131,13 +130,9 @@ final class HarmCheck {
       problems.add("in truth: " + truth);
       report
           .partitions()
-          .forEach(
-              partition ->
-                  problems.add(
-                      "said: "
-                          + ComparedHistory.findings(partition)
-                          + " "
-                          + partition.notExamined()));
+          .forEach(partition ->
+              problems.add(
+                  "said: " + ComparedHistory.findings(partition) + " " + partition.notExamined()));
     }
     return problems;
   }
@@ -253,18 +248,15 @@ final class HarmCheck {
                 .toList();
     return orphans.stream()
         .filter(orphan -> Objects.equals(latest(replica, orphan.key()), orphan.offset()))
-        .anyMatch(
-            orphan ->
-                soundPast(loss)
-                    .filter(other -> other.covers(orphan.offset()))
-                    .map(ReplicaState::records)
-                    .anyMatch(
-                        records ->
-                            records.stream()
-                                .noneMatch(
-                                    record ->
-                                        orphan.key().equals(record.key())
-                                            && record.offset() >= orphan.offset())));
+        .anyMatch(orphan ->
+            soundPast(loss)
+                .filter(other -> other.covers(orphan.offset()))
+                .map(ReplicaState::records)
+                .anyMatch(records ->
+                    records.stream()
+                        .noneMatch(record ->
+                            orphan.key().equals(record.key())
+                                && record.offset() >= orphan.offset())));
   }
 
   /** Whether its last snapshot has the transaction open past its end, and a sound one's has not. */
@@ -291,17 +283,15 @@ final class HarmCheck {
     long end = aftermath.replica(loss.replica()).logEndOffset();
     List<ReplicaState> inSync = aftermath.replicas().stream().filter(ReplicaState::inSync).toList();
     return aftermath.transactions().stream()
-            .anyMatch(
-                each ->
-                    each.isOpen() && each.producerId() == producerId && !each.batches().isEmpty())
+            .anyMatch(each ->
+                each.isOpen() && each.producerId() == producerId && !each.batches().isEmpty())
         || inSync.stream().allMatch(replica -> replica.logStartOffset() > end)
         || inSync.stream()
             .flatMap(replica -> replica.batches().stream())
-            .anyMatch(
-                batch ->
-                    batch.baseOffset() >= end
-                        && batch.marker().isPresent()
-                        && batch.producerId() == producerId);
+            .anyMatch(batch ->
+                batch.baseOffset() >= end
+                    && batch.marker().isPresent()
+                    && batch.producerId() == producerId);
   }
 
   private Stream<ReplicaState> soundPast(Loss loss) {
@@ -317,11 +307,10 @@ final class HarmCheck {
             .filter(replica -> replica.covers(consequence.trueOffset()))
             .filter(replica -> !isWrong(replica, consequence.key()))
             .filter(replica -> !truth.parted().contains(replica.nodeId()))
-            .anyMatch(
-                replica ->
-                    !Objects.equals(
-                        latest(replica, consequence.key()),
-                        latest(aftermath.replica(consequence.replica()), consequence.key())));
+            .anyMatch(replica ->
+                !Objects.equals(
+                    latest(replica, consequence.key()),
+                    latest(aftermath.replica(consequence.replica()), consequence.key())));
   }
 
   /** A later record of the key, or its COMMIT, lies past the log end of a replica that is away. */
@@ -330,19 +319,17 @@ final class HarmCheck {
     return aftermath.replicas().stream()
         .filter(replica -> replica.inSync() || !truth.parted().contains(replica.nodeId()))
         .flatMap(replica -> replica.records().stream())
-        .anyMatch(
-            record ->
-                consequence.key().equals(record.key())
-                    && record.offset() > consequence.trueOffset()
-                    && (record.offset() >= end || isCommittedFrom(record, end)));
+        .anyMatch(record ->
+            consequence.key().equals(record.key())
+                && record.offset() > consequence.trueOffset()
+                && (record.offset() >= end || isCommittedFrom(record, end)));
   }
 
   private boolean isCommittedFrom(ModelRecord record, long offset) {
     return aftermath.transactions().stream()
-        .filter(
-            each ->
-                each.outcome().equals(Optional.of(Outcome.COMMIT))
-                    && each.endOffset().orElseThrow() >= offset)
+        .filter(each ->
+            each.outcome().equals(Optional.of(Outcome.COMMIT))
+                && each.endOffset().orElseThrow() >= offset)
         .flatMap(each -> each.batches().stream())
         .anyMatch(batch -> batch.records().contains(record));
   }

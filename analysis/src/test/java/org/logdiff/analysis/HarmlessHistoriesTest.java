@@ -44,9 +44,8 @@ class HarmlessHistoriesTest {
       return Pattern.compile("(.+)\\n(\\w+) (\\d+)\\n((?:.+\\n)+)")
           .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
           .results()
-          .map(
-              found ->
-                  Arguments.of(found.group(1), found.group(2), found.group(3), found.group(4)));
+          .map(found ->
+              Arguments.of(found.group(1), found.group(2), found.group(3), found.group(4)));
     }
   }
 

@@ -87,18 +87,16 @@ final class HistoryCheck {
           holdsOrphan && !comesWithCatchUp(aftermath, loss) && isShown(loss.visibility());
       if (mustBeFound
           && findings.stream()
-              .noneMatch(
-                  finding ->
-                      isMet(aftermath, loss, finding)
-                          || isOtherCause(aftermath, loss, finding)
-                          || isOtherReadingOfKey(loss, finding))) {
+              .noneMatch(finding ->
+                  isMet(aftermath, loss, finding)
+                      || isOtherCause(aftermath, loss, finding)
+                      || isOtherReadingOfKey(loss, finding))) {
         problems.add("missed: " + loss);
       }
     }
     findings.stream()
-        .filter(
-            finding ->
-                finding.confidence() != Confidence.INFERRED && isOneOfSeveralReadings(finding))
+        .filter(finding ->
+            finding.confidence() != Confidence.INFERRED && isOneOfSeveralReadings(finding))
         .forEach(finding -> problems.add("not so sure: " + text(finding)));
     problems.addAll(new EffectsCheck(aftermath).problems(findings));
     problems.addAll(new TrustCheck(aftermath).problems(report.partitions().get(0)));
@@ -128,12 +126,11 @@ final class HistoryCheck {
     boolean isEndMissing = finding.kind() == FindingKind.LOST_END_MARKER;
     return Claim.of(finding)
         .filter(claim -> !(isEndMissing && isOfMarker(claim.kind())))
-        .anyMatch(
-            claim ->
-                !Objects.equals(claim.replica(), finding.replica())
-                    || (claim.kind() != finding.kind()
-                        && !((isEndMissing || isOfMarker(finding.kind()))
-                            && claim.kind() == FindingKind.LOST_TOMBSTONE)));
+        .anyMatch(claim ->
+            !Objects.equals(claim.replica(), finding.replica())
+                || (claim.kind() != finding.kind()
+                    && !((isEndMissing || isOfMarker(finding.kind()))
+                        && claim.kind() == FindingKind.LOST_TOMBSTONE)));
   }
 
   static boolean isShown(Visibility visibility) {
@@ -214,10 +211,9 @@ final class HistoryCheck {
         aftermath.replicas().stream().mapToLong(ReplicaState::logEndOffset).max().orElseThrow();
     return isRisk
         && aftermath.replicas().stream()
-            .anyMatch(
-                replica ->
-                    ("kafka" + replica.nodeId()).equals(finding.replica())
-                        && replica.logEndOffset() < highest);
+            .anyMatch(replica ->
+                ("kafka" + replica.nodeId()).equals(finding.replica())
+                    && replica.logEndOffset() < highest);
   }
 
   /**
@@ -228,15 +224,13 @@ final class HistoryCheck {
     boolean isOwnTrue = finding.key() != null || isTrueEnd(aftermath, finding);
     return aftermath.truth().consequences().stream()
         .filter(c -> finding.key() == null || finding.key().bytes().toString().equals(c.key()))
-        .anyMatch(
-            c ->
-                isTombstoneOf(aftermath, c, finding)
-                    || Claim.of(finding)
-                        .filter(claim -> ("kafka" + c.replica()).equals(claim.replica()))
-                        .anyMatch(
-                            claim ->
-                                (isOwnTrue && isOfMarker(claim.kind()))
-                                    || namesMissedEnd(aftermath, claim)));
+        .anyMatch(c ->
+            isTombstoneOf(aftermath, c, finding)
+                || Claim.of(finding)
+                    .filter(claim -> ("kafka" + c.replica()).equals(claim.replica()))
+                    .anyMatch(claim ->
+                        (isOwnTrue && isOfMarker(claim.kind()))
+                            || namesMissedEnd(aftermath, claim)));
   }
 
   /**
@@ -263,14 +257,13 @@ final class HistoryCheck {
     return isOfMarker(claim.kind())
         && claim.faults().stream()
             .filter(fault -> fault.event() == LifeEvent.MISLED_CLEANER && !fault.place().isEmpty())
-            .anyMatch(
-                fault ->
-                    fault.producerId() == null
-                        || hasEnd(
-                            aftermath,
-                            outcomeOf(claim.kind()),
-                            fault.producerId(),
-                            fault.place().get(0).last()));
+            .anyMatch(fault ->
+                fault.producerId() == null
+                    || hasEnd(
+                        aftermath,
+                        outcomeOf(claim.kind()),
+                        fault.producerId(),
+                        fault.place().get(0).last()));
   }
 
   private static boolean hasEnd(
@@ -295,10 +288,9 @@ final class HistoryCheck {
     return aftermath.transactions().stream()
         .filter(transaction -> transaction.outcome().equals(Optional.of(outcome)))
         .filter(transaction -> finding.producerId() == transaction.producerId())
-        .filter(
-            transaction ->
-                finding.candidateOffsets().stream()
-                    .anyMatch(range -> range.contains(transaction.endOffset().getAsLong())));
+        .filter(transaction ->
+            finding.candidateOffsets().stream()
+                .anyMatch(range -> range.contains(transaction.endOffset().getAsLong())));
   }
 
   private static boolean isOfMarker(FindingKind kind) {
@@ -356,9 +348,8 @@ final class HistoryCheck {
             || finding.kind() == FindingKind.UNEXPLAINED_LOSS
             || isNarrowedBySnapshot(finding)
             || loss.allOffsets().stream()
-                .anyMatch(
-                    offset ->
-                        finding.candidateOffsets().stream().anyMatch(r -> r.contains(offset)));
+                .anyMatch(offset ->
+                    finding.candidateOffsets().stream().anyMatch(r -> r.contains(offset)));
     boolean isOfKind =
         switch (kind) {
           case LOST_TOMBSTONE, TOMBSTONE_GONE_BEFORE_CATCH_UP, TOMBSTONE_AT_RISK ->
@@ -382,10 +373,9 @@ final class HistoryCheck {
     return finding.kind() == FindingKind.UNEVEN_COMPACTION
         && aftermath.replicas().stream()
                 .filter(replica -> replica.covers(finding.offset()))
-                .map(
-                    replica ->
-                        replica.records().stream()
-                            .anyMatch(record -> record.offset() == finding.offset()))
+                .map(replica ->
+                    replica.records().stream()
+                        .anyMatch(record -> record.offset() == finding.offset()))
                 .distinct()
                 .count()
             == 2;

@@ -46,9 +46,8 @@ final class KeyOwner {
   Set<ModelRecord> savedValues() {
     return evidence.replicas().stream()
         .flatMap(replica -> replica.records().stream())
-        .filter(
-            record ->
-                saved.stream().flatMap(DisputedKey::records).anyMatch(each -> isSame(each, record)))
+        .filter(record ->
+            saved.stream().flatMap(DisputedKey::records).anyMatch(each -> isSame(each, record)))
         .collect(Collectors.toSet());
   }
 
@@ -115,11 +114,8 @@ final class KeyOwner {
               ? values.stream()
                   .filter(each -> each.offset() == proven.get().valueOffset())
                   .findAny()
-              : truth.filter(
-                  record ->
-                      isDecided
-                          && isTruthful
-                          && (values.contains(record) || !isInEvidence(record)));
+              : truth.filter(record ->
+                  isDecided && isTruthful && (values.contains(record) || !isInEvidence(record)));
       if (isTruthful && !chosen.equals(truth)) {
         harms.add(chosen.isEmpty() ? "a living key was deleted" : "a wrong value was written");
       }
@@ -147,10 +143,9 @@ final class KeyOwner {
 
   private Stream<ModelRecord> laterRecords(DisputedKey key) {
     return cluster.aftermath().replica(cluster.leader()).records().stream()
-        .filter(
-            record ->
-                record.offset() >= key.partition().disputes().endOffset()
-                    && text(key.key()).equals(record.key()));
+        .filter(record ->
+            record.offset() >= key.partition().disputes().endOffset()
+                && text(key.key()).equals(record.key()));
   }
 
   private boolean isInEvidence(ModelRecord record) {

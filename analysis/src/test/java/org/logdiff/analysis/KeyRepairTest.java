@@ -310,10 +310,9 @@ class KeyRepairTest {
         question == null,
         result.plan().steps().stream()
             .map(PlanWords::title)
-            .anyMatch(
-                title ->
-                    title.matches(
-                        ".*assuming (offsets.retention.minutes|transactional.id.expiration.ms)=.*")));
+            .anyMatch(title ->
+                title.matches(
+                    ".*assuming (offsets.retention.minutes|transactional.id.expiration.ms)=.*")));
   }
 
   /** The odd partition comes last, after more partitions than the sample has keys. */

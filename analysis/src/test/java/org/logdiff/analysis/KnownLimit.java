@@ -35,14 +35,12 @@ enum KnownLimit {
             .allMatch(kind -> kind.startsWith(HarmCheck.Harm.SILENT.name()));
     return Stream.of(values())
         .filter(limit -> isOnlySilent && !unnamed.isEmpty())
-        .filter(
-            limit ->
-                unnamed.stream()
-                    .allMatch(
-                        lack ->
-                            lack instanceof Loss loss
-                                && loss.kind().isOfTombstone()
-                                && limit.explains(loss, aftermath, report)))
+        .filter(limit ->
+            unnamed.stream()
+                .allMatch(lack ->
+                    lack instanceof Loss loss
+                        && loss.kind().isOfTombstone()
+                        && limit.explains(loss, aftermath, report)))
         .findFirst();
   }
 
@@ -78,10 +76,9 @@ enum KnownLimit {
         && aftermath.replicas().stream()
             .filter(replica -> !diverged.contains(replica.nodeId()))
             .filter(replica -> replica.covers(loss.orphanOffset()))
-            .allMatch(
-                replica ->
-                    replica.records().stream()
-                        .anyMatch(record -> record.offset() == loss.orphanOffset()));
+            .allMatch(replica ->
+                replica.records().stream()
+                    .anyMatch(record -> record.offset() == loss.orphanOffset()));
   }
 
   /** The transaction's ABORT is gone from all logs, and the producer's next marker is a COMMIT. */

@@ -76,23 +76,18 @@ class LossLawTest {
     List<Executable> lives = new ArrayList<>();
     AtomicInteger withFurtherKeys = new AtomicInteger();
     LongStream.range(first, first + Integer.getInteger("logdiff.histories", Effort.of(40, 400)))
-        .forEach(
-            seed ->
-                lives.add(
-                    () -> {
-                      List<ComparisonReport> reports =
-                          withManyKeys(seed)
-                              .compare(KNOWLEDGE.get((int) (seed % KNOWLEDGE.size())), WAYS);
-                      withFurtherKeys.addAndGet(
-                          reports.get(2).partitions().stream()
-                                  .anyMatch(
-                                      each ->
-                                          FurtherKeys.count(each.findings())
-                                              > each.findings().size())
-                              ? 1
-                              : 0);
-                      assertSameAnswer(reports, "seed " + seed);
-                    }));
+        .forEach(seed ->
+            lives.add(() -> {
+              List<ComparisonReport> reports =
+                  withManyKeys(seed).compare(KNOWLEDGE.get((int) (seed % KNOWLEDGE.size())), WAYS);
+              withFurtherKeys.addAndGet(
+                  reports.get(2).partitions().stream()
+                          .anyMatch(
+                              each -> FurtherKeys.count(each.findings()) > each.findings().size())
+                      ? 1
+                      : 0);
+              assertSameAnswer(reports, "seed " + seed);
+            }));
     Assertions.assertAll(lives);
     assertTrue(
         withFurtherKeys.get() >= lives.size() / 10, withFurtherKeys + " lives had a large loss");
@@ -176,18 +171,17 @@ class LossLawTest {
         LongStream.iterate(first, seed -> seed + 1)
             .filter(ManyProducers::losesMarker)
             .limit(count)
-            .mapToObj(
-                seed ->
-                    (Executable)
-                        () -> {
-                          List<ComparisonReport> results =
-                              ManyProducers.in(seed)
-                                  .compare(KNOWLEDGE.get((int) (seed % KNOWLEDGE.size())), WAYS);
-                          List<Finding> examples = results.get(2).partitions().get(0).findings();
-                          withFurtherMarkers.addAndGet(
-                              examples.stream().anyMatch(EachMarker::isExample) ? 1 : 0);
-                          assertSameAnswer(results, "seed " + seed);
-                        }));
+            .mapToObj(seed ->
+                (Executable)
+                    () -> {
+                      List<ComparisonReport> results =
+                          ManyProducers.in(seed)
+                              .compare(KNOWLEDGE.get((int) (seed % KNOWLEDGE.size())), WAYS);
+                      List<Finding> examples = results.get(2).partitions().get(0).findings();
+                      withFurtherMarkers.addAndGet(
+                          examples.stream().anyMatch(EachMarker::isExample) ? 1 : 0);
+                      assertSameAnswer(results, "seed " + seed);
+                    }));
     assertTrue(
         withFurtherMarkers.get() >= count / 3, withFurtherMarkers + " lives had many lost markers");
   }
@@ -205,11 +199,9 @@ class LossLawTest {
   @Tag(Effort.SLOW)
   Stream<DynamicTest> inAllCaptures() {
     return Samples.all().stream()
-        .map(
-            sample ->
-                DynamicTest.dynamicTest(
-                    sample.name(),
-                    () -> assertSameAnswer(compare(sample.brokers()), sample.name())));
+        .map(sample ->
+            DynamicTest.dynamicTest(
+                sample.name(), () -> assertSameAnswer(compare(sample.brokers()), sample.name())));
   }
 
   @ParameterizedTest
@@ -244,13 +236,10 @@ class LossLawTest {
         ComparisonRequest.builder().threads(1).memoryBytes(16 << 20);
     brokers.forEach(request::broker);
     return WAYS.stream()
-        .map(
-            way ->
-                Comparison.result(
-                        EvidenceView.shared().newRun(),
-                        request.build().withLosses(way),
-                        Progress.NONE)
-                    .report())
+        .map(way ->
+            Comparison.result(
+                    EvidenceView.shared().newRun(), request.build().withLosses(way), Progress.NONE)
+                .report())
         .toList();
   }
 
@@ -282,14 +271,11 @@ class LossLawTest {
     List<Write> writes =
         shuffled(IntStream.range(0, COPIES).boxed().toList(), random).stream()
             .filter(copy -> copy % 9 > 1 || random.nextInt(4) <= 2 * (copy % 9))
-            .flatMap(
-                copy ->
-                    append.writes().stream()
-                        .map(
-                            write ->
-                                new Write(
-                                    write.key() == null ? null : write.key() + "x" + copy,
-                                    write.value())))
+            .flatMap(copy ->
+                append.writes().stream()
+                    .map(write ->
+                        new Write(
+                            write.key() == null ? null : write.key() + "x" + copy, write.value())))
             .toList();
     int middle = random.nextInt(1, writes.size());
     return Stream.of(writes.subList(0, middle), writes.subList(middle, writes.size()))
@@ -315,15 +301,14 @@ class LossLawTest {
         result.assessment().replicas(),
         report.background().premises(),
         FindingGroup.of(report.findings()).stream()
-            .map(
-                group ->
-                    FindingGroup.cause(group.first())
-                        + " "
-                        + group.count()
-                        + " "
-                        + group.fingerprint()
-                        + " "
-                        + Aliases.lasting(group))
+            .map(group ->
+                FindingGroup.cause(group.first())
+                    + " "
+                    + group.count()
+                    + " "
+                    + group.fingerprint()
+                    + " "
+                    + Aliases.lasting(group))
             .sorted()
             .toList(),
         report.notExamined().stream()
@@ -331,11 +316,10 @@ class LossLawTest {
             .map(note -> note.replica() + note.why())
             .collect(Collectors.toSet()),
         result.plan().steps().stream()
-            .map(
-                step ->
-                    Stream.concat(step.actions().stream(), step.alternatives().stream())
-                        .map(action -> action.type() + " " + action.broker())
-                        .toList())
+            .map(step ->
+                Stream.concat(step.actions().stream(), step.alternatives().stream())
+                    .map(action -> action.type() + " " + action.broker())
+                    .toList())
             .toList(),
         deletedKeys(report));
   }

@@ -48,12 +48,9 @@ class LostRangeTest {
             .findFirst()
             .orElseThrow();
     return life.savedKeys(partition).stream()
-        .map(
-            key ->
-                key.key().bytes()
-                    + (key.replicas().stream().anyMatch(DisputedKey.OnReplica::isOutdated)
-                        ? "?"
-                        : ""))
+        .map(key ->
+            key.key().bytes()
+                + (key.replicas().stream().anyMatch(DisputedKey.OnReplica::isOutdated) ? "?" : ""))
         .collect(Collectors.joining(" "));
   }
 

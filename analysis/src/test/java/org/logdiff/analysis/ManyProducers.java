@@ -33,17 +33,14 @@ final class ManyProducers {
             .collect(Collectors.toSet());
     List<Event> events =
         history.events().stream()
-            .flatMap(
-                event ->
-                    IntStream.range(0, COPIES)
-                        .mapToObj(
-                            copy ->
-                                copyOf(
-                                    event,
-                                    name ->
-                                        transactional.contains(name) ? name + (100 + copy) : name,
-                                    copy))
-                        .distinct())
+            .flatMap(event ->
+                IntStream.range(0, COPIES)
+                    .mapToObj(copy ->
+                        copyOf(
+                            event,
+                            name -> transactional.contains(name) ? name + (100 + copy) : name,
+                            copy))
+                    .distinct())
             .toList();
     try {
       return new RealLife(new History(history.config(), history.replicas(), events), seed);
@@ -57,10 +54,8 @@ final class ManyProducers {
       return new Event.Append(
           name.apply(append.producer()),
           append.writes().stream()
-              .map(
-                  write ->
-                      new Write(
-                          write.key() == null ? null : write.key() + "x" + copy, write.value()))
+              .map(write ->
+                  new Write(write.key() == null ? null : write.key() + "x" + copy, write.value()))
               .toList(),
           append.codec());
     } else if (event instanceof Event.Begin step) {

@@ -43,12 +43,11 @@ final class MemoryDirectory implements AutoCloseable {
   MemoryDirectory(Path path, Map<String, byte[]> files, long modifiedMs) {
     this.path = path;
     this.modifiedMs = modifiedMs;
-    files.forEach(
-        (name, bytes) -> {
-          Path file = path.resolve(name);
-          contents.put(file, bytes);
-          add(file, false, bytes.length);
-        });
+    files.forEach((name, bytes) -> {
+      Path file = path.resolve(name);
+      contents.put(file, bytes);
+      add(file, false, bytes.length);
+    });
     OPEN.put(path.getFileName(), this);
   }
 

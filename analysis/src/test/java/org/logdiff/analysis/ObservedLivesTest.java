@@ -262,11 +262,10 @@ class ObservedLivesTest {
   private static boolean hasRun(List<ControllerNote> notes, int node, long fromMs, long untilMs) {
     return node >= 0
         && notes.stream()
-            .noneMatch(
-                note ->
-                    note instanceof ControllerNote.BrokerFenced broker
-                        && broker.nodeId() == node
-                        && broker.atMs() > fromMs
-                        && broker.atMs() <= untilMs);
+            .noneMatch(note ->
+                note instanceof ControllerNote.BrokerFenced broker
+                    && broker.nodeId() == node
+                    && broker.atMs() > fromMs
+                    && broker.atMs() <= untilMs);
   }
 }

@@ -71,15 +71,14 @@ final class OneFaultCampaign {
     static Stream<Fault> ofFiles(boolean areOfSegments) {
       return Stream.of(FileFault.values())
           .filter(fault -> fault.isOfSegment() == areOfSegments)
-          .map(
-              fault ->
-                  new Fault(
-                      fault.name(),
-                      seed ->
-                          OneFault.of(
-                              fault,
-                              FileFault.Place.values()[new SplittableRandom(~seed).nextInt(3)],
-                              seed)));
+          .map(fault ->
+              new Fault(
+                  fault.name(),
+                  seed ->
+                      OneFault.of(
+                          fault,
+                          FileFault.Place.values()[new SplittableRandom(~seed).nextInt(3)],
+                          seed)));
     }
 
     static Stream<Fault> races() {
@@ -207,12 +206,11 @@ final class OneFaultCampaign {
   static Result<ComparisonReport> compare(OneFault cluster, boolean hasMetadata) {
     cluster
         .served()
-        .forEach(
-            (nodeId, served) -> {
-              if (nodeId != cluster.faultyNodeId() && !served.equals(cluster.produced())) {
-                throw new IllegalStateException("broker " + nodeId + " is not sound");
-              }
-            });
+        .forEach((nodeId, served) -> {
+          if (nodeId != cluster.faultyNodeId() && !served.equals(cluster.produced())) {
+            throw new IllegalStateException("broker " + nodeId + " is not sound");
+          }
+        });
     try (MemoryDirectory directory =
         new MemoryDirectory(filesOf(cluster, hasMetadata), cluster.nowMs())) {
       return compare(directory, cluster.nodeIds(), OperatorStatement.NONE);
@@ -224,9 +222,8 @@ final class OneFaultCampaign {
     Map<String, byte[]> files = new HashMap<>(cluster.files());
     if (hasMetadata) {
       metadataOf(cluster, cluster.nowMs())
-          .forEach(
-              (path, bytes) ->
-                  cluster.nodeIds().forEach(id -> files.put("kafka" + id + "/" + path, bytes)));
+          .forEach((path, bytes) ->
+              cluster.nodeIds().forEach(id -> files.put("kafka" + id + "/" + path, bytes)));
     }
     return files;
   }

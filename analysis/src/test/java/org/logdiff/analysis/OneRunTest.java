@@ -71,9 +71,8 @@ class OneRunTest {
   void aBrokerThatWasKilledInATransactionIsRepaired(InterruptedTransaction ending) {
     long firstBroken =
         LongStream.range(0, 20)
-            .filter(
-                seed ->
-                    !new HarmCheck(RealLife.killedIn(ending, seed).aftermath()).lacking().isEmpty())
+            .filter(seed ->
+                !new HarmCheck(RealLife.killedIn(ending, seed).aftermath()).lacking().isEmpty())
             .findFirst()
             .orElseThrow();
     OneRunCampaign campaign =

@@ -68,14 +68,13 @@ class OneStandardTest {
     life.witnessed().controllerNotes().stream()
         .map(ControllerNote::atMs)
         .distinct()
-        .forEach(
-            fromMs -> {
-              GivenConfig logs =
-                  GivenConfig.NONE.withBrokerLogs(
-                      WrittenLogs.read(new WrittenLogs(life.witnessed(), 0).since(fromMs)));
-              assertEquals(
-                  CORRECT, correct(life.compare(Knowledge.NO_METADATA, logs)), "from " + fromMs);
-            });
+        .forEach(fromMs -> {
+          GivenConfig logs =
+              GivenConfig.NONE.withBrokerLogs(
+                  WrittenLogs.read(new WrittenLogs(life.witnessed(), 0).since(fromMs)));
+          assertEquals(
+              CORRECT, correct(life.compare(Knowledge.NO_METADATA, logs)), "from " + fromMs);
+        });
   }
 
   private static RealLife life(String history, long seed) {

@@ -581,12 +581,11 @@ final class Operator {
     Stream<String> ofRecords =
         evidence.replicas().stream()
             .flatMap(replica -> replica.records().stream())
-            .filter(
-                record ->
-                    target.findings().stream()
-                        .flatMap(finding -> Stream.ofNullable(finding.fault()))
-                        .flatMap(fault -> fault.records().stream())
-                        .anyMatch(range -> range.contains(record.offset())))
+            .filter(record ->
+                target.findings().stream()
+                    .flatMap(finding -> Stream.ofNullable(finding.fault()))
+                    .flatMap(fault -> fault.records().stream())
+                    .anyMatch(range -> range.contains(record.offset())))
             .map(ModelRecord::key);
     Stream.concat(target.keys().stream().map(key -> key.bytes().toString()), ofRecords)
         .filter(Objects::nonNull)

@@ -48,13 +48,11 @@ final class OutageCheck {
     long untilMs = named.untilMs() == null ? named.fromMs() : named.untilMs();
     return life.absences().stream()
         .filter(away -> finding.replica().equals("kafka" + away.nodeId()))
-        .filter(
-            away ->
-                clocksAheadMs.stream()
-                    .anyMatch(
-                        aheadMs ->
-                            away.fromMs() <= named.fromMs() - aheadMs
-                                && untilMs - aheadMs <= away.untilMs().orElse(Long.MAX_VALUE)))
+        .filter(away ->
+            clocksAheadMs.stream()
+                .anyMatch(aheadMs ->
+                    away.fromMs() <= named.fromMs() - aheadMs
+                        && untilMs - aheadMs <= away.untilMs().orElse(Long.MAX_VALUE)))
         .toList();
   }
 

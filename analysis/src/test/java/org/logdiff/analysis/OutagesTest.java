@@ -163,12 +163,11 @@ class OutagesTest {
     assertEquals(List.of("--away", "--no-unclean-election"), premises(report).question().options());
     assertTrue(
         Planned.of(report).advice().stream()
-            .anyMatch(
-                action ->
-                    action.instructions().stream()
-                            .filter(step -> step.text().contains("? See "))
-                            .count()
-                        == 3));
+            .anyMatch(action ->
+                action.instructions().stream()
+                        .filter(step -> step.text().contains("? See "))
+                        .count()
+                    == 3));
   }
 
   @Test
@@ -247,12 +246,12 @@ class OutagesTest {
     PartitionReport report =
         stating(
             """
-        replicas 3 | brokers 3 | copy 2 below 0 | p2: begin | p3: commit | p2: fence | back 2 | p3: begin
-        p3: [=v13 k1=v14] | p2: commit | p3: commit | cut 2 | [k0=- k1=- k0=-]gzip | roll 1 | pass 1
-        unclean 2 at once | back 1 | p2: begin | p2: k2=v23 | copy 3 below 3 | p2: commit | p3: begin
-        p3: [k1=- k2=-] | k0=- | p3: abort | roll 1 | fullpass 1 | roll 2 | fullpass 2 | fullpass 1
-        fullpass 2 | wait 1000 | fullpass 1 | fullpass 2
-        """,
+            replicas 3 | brokers 3 | copy 2 below 0 | p2: begin | p3: commit | p2: fence | back 2 | p3: begin
+            p3: [=v13 k1=v14] | p2: commit | p3: commit | cut 2 | [k0=- k1=- k0=-]gzip | roll 1 | pass 1
+            unclean 2 at once | back 1 | p2: begin | p2: k2=v23 | copy 3 below 3 | p2: commit | p3: begin
+            p3: [k1=- k2=-] | k0=- | p3: abort | roll 1 | fullpass 1 | roll 2 | fullpass 2 | fullpass 1
+            fullpass 2 | wait 1000 | fullpass 1 | fullpass 2
+            """,
             false,
             "2",
             "3");
@@ -305,12 +304,11 @@ class OutagesTest {
     String bar = "k=1 | kill %1$d | k=- a=1 | clean 1 | back %1$d from 1".formatted(lateInBar);
     new RealLife(History.history(bar), SEED)
         .files(Knowledge.NO_METADATA)
-        .forEach(
-            (path, bytes) -> {
-              if (path.contains("/foo-0/")) {
-                files.put(path.replace("/foo-0/", "/bar-0/"), bytes);
-              }
-            });
+        .forEach((path, bytes) -> {
+          if (path.contains("/foo-0/")) {
+            files.put(path.replace("/foo-0/", "/bar-0/"), bytes);
+          }
+        });
 
     try (MemoryDirectory directory = new MemoryDirectory(files, 0)) {
       PartitionReport foo =

@@ -64,11 +64,10 @@ class OutlivingValuesTest {
     int count = 30_000;
     String history =
         Stream.of("1", "-")
-            .map(
-                value ->
-                    IntStream.range(0, count)
-                        .mapToObj(key -> "k" + key + "=" + value)
-                        .collect(Collectors.joining(" ", "[", "]")))
+            .map(value ->
+                IntStream.range(0, count)
+                    .mapToObj(key -> "k" + key + "=" + value)
+                    .collect(Collectors.joining(" ", "[", "]")))
             .collect(Collectors.joining(" ", "", " | roll | z"));
 
     List<Bytes> listed = KeyLists.affected(underCheckpoint(history, 2L * count));

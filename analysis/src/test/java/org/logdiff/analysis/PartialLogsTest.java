@@ -42,13 +42,12 @@ class PartialLogsTest {
         RealLivesCampaign.judge(
             RealLife::ordinary, 0, 40, EnumSet.range(Knowledge.BROKER_LOGS, Knowledge.SERVER_LOGS));
 
-    tallies.forEach(
-        (knowledge, tally) -> {
-          Map<String, Integer> flaws = tally.counts();
-          // Such a finding names the true cause, only as the second of two.
-          flaws.keySet().removeIf(kind -> kind.startsWith(ClaimCheck.Flaw.SECOND_OF_TWO.name()));
-          assertEquals(Map.of(), flaws, knowledge::name);
-        });
+    tallies.forEach((knowledge, tally) -> {
+      Map<String, Integer> flaws = tally.counts();
+      // Such a finding names the true cause, only as the second of two.
+      flaws.keySet().removeIf(kind -> kind.startsWith(ClaimCheck.Flaw.SECOND_OF_TWO.name()));
+      assertEquals(Map.of(), flaws, knowledge::name);
+    });
     int withAll = tallies.get(Knowledge.BROKER_LOGS).deadEndCount();
     assertEquals(withAll, tallies.get(Knowledge.LOGS_AS_ASKED).deadEndCount());
     assertTrue(withAll < tallies.get(Knowledge.LOGS_OF_7_DAYS).deadEndCount());

@@ -143,9 +143,8 @@ final class PlanFollower {
       case WRITE_TOMBSTONES ->
           target
               .keys()
-              .forEach(
-                  key ->
-                      changes.add(new Produce(KeysInMemory.text(key.bytes()), Optional.empty())));
+              .forEach(key ->
+                  changes.add(new Produce(KeysInMemory.text(key.bytes()), Optional.empty())));
       case CHOOSE_VALUES -> saved(target.assessment()).forEach(key -> sendAgain(key.readable()));
       case CHOOSE_REPLICA -> chooseReplica(target.assessment());
       // Every broker is in the ISR with the whole log, and no cleaner runs during the repair.
@@ -202,12 +201,11 @@ final class PlanFollower {
     Decisions decisions = new Decisions(saved, Map.of(scope.name(), scope), store);
     List<SavedKey> asked = new ArrayList<>();
     gate(decisions)
-        .forEach(
-            change -> {
-              if (change.means() == KeyChange.Means.UNDECIDED) {
-                asked.add(change.key());
-              }
-            });
+        .forEach(change -> {
+          if (change.means() == KeyChange.Means.UNDECIDED) {
+            asked.add(change.key());
+          }
+        });
     TableCheck table = new TableCheck(decisions, any -> false, false);
     List<SavedKey> current = new ArrayList<>(saved.keys());
     for (SavedKey key : asked) {

@@ -98,13 +98,11 @@ class PlannedStopsTest {
     Map<String, List<Integer>> isrs = new TreeMap<>();
     metadata.topics().stream()
         .filter(topic -> topic.removed().isEmpty())
-        .forEach(
-            topic ->
-                topic
-                    .partitions()
-                    .forEach(
-                        (number, history) ->
-                            isrs.put(topic.name() + "-" + number, history.last().isr())));
+        .forEach(topic ->
+            topic
+                .partitions()
+                .forEach((number, history) ->
+                    isrs.put(topic.name() + "-" + number, history.last().isr())));
     return isrs;
   }
 

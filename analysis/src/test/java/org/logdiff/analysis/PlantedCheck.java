@@ -59,9 +59,8 @@ final class PlantedCheck {
     boolean isOpenInSnapshot =
         replica.snapshots().tailMap(replica.logStartOffset(), false).values().stream()
             .flatMap(List::stream)
-            .anyMatch(
-                entry ->
-                    entry.producerId() == producerId && entry.currentTxnFirstOffset().isPresent());
+            .anyMatch(entry ->
+                entry.producerId() == producerId && entry.currentTxnFirstOffset().isPresent());
     boolean hasNewerData =
         replica.batches().stream()
             .filter(batch -> batch.producerId() == producerId && batch.isTransactionalData())

@@ -36,24 +36,23 @@ record QuestionedOperator(
 
   /** Runs each printed command that needs no input. */
   OperatorStatement runningWhatIsPrinted() {
-    return rounds(
-        (question, earlier) -> {
-          String commands =
-              question.instructions().stream()
-                  .flatMap(each -> each.commands().stream())
-                  .map(command -> String.join(" ", command.parts()))
-                  .collect(Collectors.joining("\n"));
-          Matcher away = AWAY.matcher(commands);
-          return new OperatorStatement(
-              commands.contains("--no-unclean-election"),
-              away.find()
-                  ? Optional.of(
-                      Stream.of(away.group(1).split(","))
-                          .filter(each -> !each.equals("none"))
-                          .map(OperatorStatement.Outage::new)
-                          .toList())
-                  : Optional.empty());
-        });
+    return rounds((question, earlier) -> {
+      String commands =
+          question.instructions().stream()
+              .flatMap(each -> each.commands().stream())
+              .map(command -> String.join(" ", command.parts()))
+              .collect(Collectors.joining("\n"));
+      Matcher away = AWAY.matcher(commands);
+      return new OperatorStatement(
+          commands.contains("--no-unclean-election"),
+          away.find()
+              ? Optional.of(
+                  Stream.of(away.group(1).split(","))
+                      .filter(each -> !each.equals("none"))
+                      .map(OperatorStatement.Outage::new)
+                      .toList())
+              : Optional.empty());
+    });
   }
 
   /**
@@ -62,34 +61,33 @@ record QuestionedOperator(
    * @param forgetting chooses the one event that the operator forgets; empty for none
    */
   OperatorStatement answering(OptionalLong forgetting) {
-    return rounds(
-        (question, earlier) -> {
-          String text =
-              question.title()
-                  + question.instructions().stream()
-                      .map(Advice.Instruction::text)
-                      .collect(Collectors.joining(" "));
-          List<Witnessed.Away> events = eventsAskedFor(text);
-          boolean asksElections = text.contains("Was there an unclean leader election");
-          boolean wasUnclean = life.hadUncleanElection();
-          int count = events.size() + (asksElections && wasUnclean ? 1 : 0);
-          if (forgetting.isPresent() && count > 0) {
-            int forgotten = new SplittableRandom(forgetting.getAsLong()).nextInt(count);
-            wasUnclean &= forgotten < events.size();
-            if (forgotten < events.size()) {
-              events.remove(forgotten);
-            }
-          }
-          return new OperatorStatement(
-              earlier.hadNoUncleanElection() || (asksElections && !wasUnclean),
-              text.contains("For BROKERS")
-                  ? Optional.of(
-                      events.stream()
-                          .map(away -> new OperatorStatement.Outage("" + away.nodeId()))
-                          .distinct()
-                          .toList())
-                  : earlier.outages());
-        });
+    return rounds((question, earlier) -> {
+      String text =
+          question.title()
+              + question.instructions().stream()
+                  .map(Advice.Instruction::text)
+                  .collect(Collectors.joining(" "));
+      List<Witnessed.Away> events = eventsAskedFor(text);
+      boolean asksElections = text.contains("Was there an unclean leader election");
+      boolean wasUnclean = life.hadUncleanElection();
+      int count = events.size() + (asksElections && wasUnclean ? 1 : 0);
+      if (forgetting.isPresent() && count > 0) {
+        int forgotten = new SplittableRandom(forgetting.getAsLong()).nextInt(count);
+        wasUnclean &= forgotten < events.size();
+        if (forgotten < events.size()) {
+          events.remove(forgotten);
+        }
+      }
+      return new OperatorStatement(
+          earlier.hadNoUncleanElection() || (asksElections && !wasUnclean),
+          text.contains("For BROKERS")
+              ? Optional.of(
+                  events.stream()
+                      .map(away -> new OperatorStatement.Outage("" + away.nodeId()))
+                      .distinct()
+                      .toList())
+              : earlier.outages());
+    });
   }
 
   private List<Witnessed.Away> eventsAskedFor(String text) {
@@ -103,10 +101,9 @@ record QuestionedOperator(
     List<Witnessed.Away> events = new ArrayList<>();
     if (text.contains("were down or out of the ISR for")) {
       life.absences().stream()
-          .filter(
-              away ->
-                  life.untilMs(away) >= sinceMs
-                      && life.untilMs(away) - away.fromMs() >= life.shortestRetentionMs(away))
+          .filter(away ->
+              life.untilMs(away) >= sinceMs
+                  && life.untilMs(away) - away.fromMs() >= life.shortestRetentionMs(away))
           .forEach(events::add);
     }
     if (text.contains("a replica added, moved in, or copied again")) {

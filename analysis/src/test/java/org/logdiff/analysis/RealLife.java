@@ -300,11 +300,10 @@ final class RealLife {
           ComparedHistory.request(
               logDirs(directory.path()), history().topic(), statement(knowledge), config);
       return ways.stream()
-          .map(
-              way ->
-                  Comparison.result(
-                          EvidenceView.shared().newRun(), request.withLosses(way), Progress.NONE)
-                      .report())
+          .map(way ->
+              Comparison.result(
+                      EvidenceView.shared().newRun(), request.withLosses(way), Progress.NONE)
+                  .report())
           .toList();
     }
   }
@@ -463,14 +462,13 @@ final class RealLife {
     List<Outage> outages =
         (seed % 5 == 4 ? life.absences(0) : life.longAbsences())
             .stream()
-                .map(
-                    away ->
-                        seed % 2 == 0
-                            ? new Outage("" + away.nodeId())
-                            : new Outage(
-                                "" + away.nodeId(),
-                                away.fromMs(),
-                                away.untilMs().orElse(Long.MAX_VALUE)))
+                .map(away ->
+                    seed % 2 == 0
+                        ? new Outage("" + away.nodeId())
+                        : new Outage(
+                            "" + away.nodeId(),
+                            away.fromMs(),
+                            away.untilMs().orElse(Long.MAX_VALUE)))
                 .distinct()
                 .toList();
     return new OperatorStatement(!life.hadUncleanElection(), Optional.of(outages));

@@ -80,28 +80,25 @@ final class RealLivesCampaign {
             : EnumSet.copyOf(options.stream().map(RealLivesCampaign::knowledge).toList());
     Map<Knowledge, Tally> tallies =
         judge(lives, Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]), knowledges, 1);
-    tallies.forEach(
-        (knowledge, tally) -> {
-          System.out.println("\n" + knowledge + ": " + tally);
-          System.out.println("Probable offsets that were right: " + tally.hints);
-          for (ExpectedFailure each : expected) {
-            if (each.removeFrom(knowledge, tally)) {
-              System.out.println("Expected: " + each.kind() + "; seed " + each.seed());
-            }
-          }
-          System.out.println("Failures:");
-          print(tally.failures, knowledge, shrinksFailures, RealLivesCampaign::fails);
-          System.out.println("Inexact:");
-          print(tally.inexact, knowledge, shrinksFailures, RealLivesCampaign::isInexact);
-          System.out.println("Dead ends:");
-          print(tally.deadEnds, knowledge, shrinksDeadEnds, RealLivesCampaign::isDeadEnd);
-        });
+    tallies.forEach((knowledge, tally) -> {
+      System.out.println("\n" + knowledge + ": " + tally);
+      System.out.println("Probable offsets that were right: " + tally.hints);
+      for (ExpectedFailure each : expected) {
+        if (each.removeFrom(knowledge, tally)) {
+          System.out.println("Expected: " + each.kind() + "; seed " + each.seed());
+        }
+      }
+      System.out.println("Failures:");
+      print(tally.failures, knowledge, shrinksFailures, RealLivesCampaign::fails);
+      System.out.println("Inexact:");
+      print(tally.inexact, knowledge, shrinksFailures, RealLivesCampaign::isInexact);
+      System.out.println("Dead ends:");
+      print(tally.deadEnds, knowledge, shrinksDeadEnds, RealLivesCampaign::isDeadEnd);
+    });
     System.exit(
         tallies.entrySet().stream()
-                .allMatch(
-                    each ->
-                        each.getKey() == Knowledge.ONE_FORGOTTEN
-                            || each.getValue().failures.isEmpty())
+                .allMatch(each ->
+                    each.getKey() == Knowledge.ONE_FORGOTTEN || each.getValue().failures.isEmpty())
             ? 0
             : 1);
   }
@@ -140,10 +137,9 @@ final class RealLivesCampaign {
         tallies.values().forEach(tally -> tally.addThrown(seed, e));
       }
       if (done % LIVES_PER_STEP == 0) {
-        tallies.forEach(
-            (knowledge, tally) ->
-                System.out.printf(
-                    "up to seed %d, %s: %s; %s%n", seed, knowledge, tally, tally.counts()));
+        tallies.forEach((knowledge, tally) ->
+            System.out.printf(
+                "up to seed %d, %s: %s; %s%n", seed, knowledge, tally, tally.counts()));
       }
     }
     return tallies;

@@ -87,12 +87,11 @@ class RealLivesTest {
     LongStream.iterate(0, seed -> seed + 1)
         .filter(ManyProducers::losesMarker)
         .limit(Effort.of(40, 40))
-        .forEach(
-            seed ->
-                tally.add(
-                    seed,
-                    ManyProducers.in(seed),
-                    seed % 2 == 0 ? Knowledge.METADATA : Knowledge.NO_METADATA));
+        .forEach(seed ->
+            tally.add(
+                seed,
+                ManyProducers.in(seed),
+                seed % 2 == 0 ? Knowledge.METADATA : Knowledge.NO_METADATA));
     assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
   }
 
@@ -172,7 +171,8 @@ class RealLivesTest {
     String history =
         """
         replicas 2 | brokers 3 | p1: begin k=1 | wait 600 | kill 1 | k=2 | roll 2 | p1: commit
-        wait 60000 | p1: begin j=1 | roll 2 | fullpass 2 | p1: abort | pass 2 | wait 1000 | fullpass 2""";
+        wait 60000 | p1: begin j=1 | roll 2 | fullpass 2 | p1: abort | pass 2 | wait 1000 | fullpass 2\
+        """;
     assertEquals(
         List.of("marker-gone-before-catch-up on kafka1 at 2"),
         ComparedHistory.findings(

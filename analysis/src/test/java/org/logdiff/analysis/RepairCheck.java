@@ -152,10 +152,8 @@ final class RepairCheck {
     boolean isDecided = isDecided() && !operator.shouldAskedKeyExist();
     boolean isRepairLeftOut =
         operator.refusals().stream()
-            .anyMatch(
-                refusal ->
-                    !refusal.endsWith("comparison-clean")
-                        && !refusal.startsWith("abort-transaction"));
+            .anyMatch(refusal ->
+                !refusal.endsWith("comparison-clean") && !refusal.startsWith("abort-transaction"));
     if (isDecided && mishap == Operator.Mishap.NONE && isRepairLeftOut) {
       problems.add("it cannot be carried out: " + operator.refusals().get(0));
     } else if (isDecided
@@ -242,32 +240,30 @@ final class RepairCheck {
       }
       Map<String, ModelRecord> served = served(was);
       Map<String, ModelRecord> serves = served(is);
-      truth.forEach(
-          (key, record) -> {
-            if (record.isTombstone()
-                && !served.containsKey(key)
-                && serves.containsKey(key)
-                && !isLossOfAll(before, serves.get(key))
-                && record.offset() < is.lastStableOffset()) {
-              problems.add("a deleted key is back on a replica");
-            } else if (record.equals(served.get(key))
-                && !record.equals(serves.get(key))
-                && record.offset() >= logStart) {
-              problems.add("a replica no longer serves a committed record");
-            }
-          });
+      truth.forEach((key, record) -> {
+        if (record.isTombstone()
+            && !served.containsKey(key)
+            && serves.containsKey(key)
+            && !isLossOfAll(before, serves.get(key))
+            && record.offset() < is.lastStableOffset()) {
+          problems.add("a deleted key is back on a replica");
+        } else if (record.equals(served.get(key))
+            && !record.equals(serves.get(key))
+            && record.offset() >= logStart) {
+          problems.add("a replica no longer serves a committed record");
+        }
+      });
     }
   }
 
   /** Every replica had the value as the last record of its key, so that no comparison can tell. */
   private static boolean isLossOfAll(Aftermath cluster, ModelRecord value) {
     return cluster.replicas().stream()
-        .allMatch(
-            replica ->
-                replica.records().stream()
-                    .filter(record -> value.key().equals(record.key()))
-                    .reduce((earlier, later) -> later)
-                    .equals(Optional.of(value)));
+        .allMatch(replica ->
+            replica.records().stream()
+                .filter(record -> value.key().equals(record.key()))
+                .reduce((earlier, later) -> later)
+                .equals(Optional.of(value)));
   }
 
   private static boolean holds(Aftermath cluster, ModelRecord record) {

@@ -35,28 +35,27 @@ final class RepairsCampaign {
   public static void main(String[] arguments) {
     RepairsCampaign campaign = of(Long.parseLong(arguments[0]), Integer.parseInt(arguments[1]));
     System.out.println(campaign);
-    campaign.failures.forEach(
-        (kind, seeds) -> {
-          System.out.printf(
-              "%6d %s; seeds %s%n", seeds.size(), kind, seeds.stream().limit(SEEDS_SHOWN).toList());
-          if (arguments.length == 2) {
-            long seed = seeds.get(0);
-            History shortest =
-                Histories.shrink(
-                    RealLife.of(seed).history(),
-                    history ->
-                        new RepairsCampaign()
-                            .problems(new RealLife(history, seed), seed)
-                            .contains(kind.replace(FALSE_STATEMENT, "")));
-            System.out.println(
-                "         seed " + seed + ", " + knowledge(seed) + ": " + shortest.text());
-            System.out.println(
-                "         "
-                    + new RepairCheck(new RealLife(shortest, seed), seed, knowledge(seed))
-                        .plan()
-                        .actions());
-          }
-        });
+    campaign.failures.forEach((kind, seeds) -> {
+      System.out.printf(
+          "%6d %s; seeds %s%n", seeds.size(), kind, seeds.stream().limit(SEEDS_SHOWN).toList());
+      if (arguments.length == 2) {
+        long seed = seeds.get(0);
+        History shortest =
+            Histories.shrink(
+                RealLife.of(seed).history(),
+                history ->
+                    new RepairsCampaign()
+                        .problems(new RealLife(history, seed), seed)
+                        .contains(kind.replace(FALSE_STATEMENT, "")));
+        System.out.println(
+            "         seed " + seed + ", " + knowledge(seed) + ": " + shortest.text());
+        System.out.println(
+            "         "
+                + new RepairCheck(new RealLife(shortest, seed), seed, knowledge(seed))
+                    .plan()
+                    .actions());
+      }
+    });
     System.exit(
         campaign.failures.keySet().stream().allMatch(kind -> kind.endsWith(FALSE_STATEMENT))
             ? 0

@@ -183,11 +183,10 @@ class RepairsTest {
         new FindingBuilder(kind, "1", "kafka2", "")
             .at(0)
             .detail(
-                FindingDetail.of(
-                    it -> {
-                      it.open.wasOutcomeSought = true;
-                      it.open.isAbandoned = true;
-                    }))
+                FindingDetail.of(it -> {
+                  it.open.wasOutcomeSought = true;
+                  it.open.isAbandoned = true;
+                }))
             .build();
     RepairCheck check =
         new RepairCheck(

@@ -252,9 +252,8 @@ class RiskPropertyTest {
   private static CatchUp catchUp(Aftermath aftermath) {
     return new CatchUp(
         aftermath.replicas().stream()
-            .map(
-                r ->
-                    new ReplicaRange(r.logStartOffset(), r.logEndOffset(), false, List.of(), false))
+            .map(r ->
+                new ReplicaRange(r.logStartOffset(), r.logEndOffset(), false, List.of(), false))
             .toList());
   }
 
@@ -311,10 +310,8 @@ class RiskPropertyTest {
           risk.atRisk().stream()
               .filter(record -> record.offset() == offset)
               .flatMap(record -> record.copies().stream())
-              .anyMatch(
-                  copy ->
-                      copy.replica().equals("kafka" + replica.nodeId())
-                          && copy.heldByOffset() == null),
+              .anyMatch(copy ->
+                  copy.replica().equals("kafka" + replica.nodeId()) && copy.heldByOffset() == null),
           () -> offset + " goes from " + replica.nodeId() + ", not in " + risk.atRisk());
     }
   }
@@ -346,10 +343,9 @@ class RiskPropertyTest {
         List<ModelBatch> data =
             replica.batches().stream()
                 .filter(ModelBatch::isTransactionalData)
-                .filter(
-                    batch ->
-                        transaction.batches().stream()
-                            .anyMatch(d -> d.baseOffset() == batch.baseOffset()))
+                .filter(batch ->
+                    transaction.batches().stream()
+                        .anyMatch(d -> d.baseOffset() == batch.baseOffset()))
                 .filter(batch -> batch.lastOffset() >= replica.logStartOffset())
                 .toList();
         if (data.isEmpty() || markers(replica).contains(marker)) {

@@ -57,11 +57,10 @@ final class RunningCopyCampaign {
     long first = Long.parseLong(args[0]);
     RunningCopyCampaign campaign = new RunningCopyCampaign();
     LongStream.range(first, first + Long.parseLong(args[1]))
-        .forEach(
-            seed -> {
-              campaign.judgeHealthy(seed);
-              campaign.judgeFaulty(seed);
-            });
+        .forEach(seed -> {
+          campaign.judgeHealthy(seed);
+          campaign.judgeFaulty(seed);
+        });
     campaign.violations.forEach(System.out::println);
     campaign.counts.forEach((row, count) -> System.out.printf("%6d  %s%n", count, row));
     System.exit(campaign.violations.isEmpty() ? 0 : 1);
@@ -91,11 +90,10 @@ final class RunningCopyCampaign {
         // The histories let a cleaner pause for days.
         report.findings().stream()
             .filter(each -> each.kind() != FindingKind.STALLED_CLEANER)
-            .filter(
-                each ->
-                    (each.severity() == Severity.ERROR
-                            && !each.isDoubted(CopyDoubt.Reason.CHANGED_WITHOUT_SIGN))
-                        || (each.severity() == Severity.WARNING && !namesCopy(each)))
+            .filter(each ->
+                (each.severity() == Severity.ERROR
+                        && !each.isDoubted(CopyDoubt.Reason.CHANGED_WITHOUT_SIGN))
+                    || (each.severity() == Severity.WARNING && !namesCopy(each)))
             .map(Finding::summary)
             .limit(1)
             .forEach(each -> violations.add(name + each));

@@ -145,10 +145,9 @@ class ServedAbortsLawTest {
 
   private static Set<String> serving(String value, Aftermath aftermath) {
     return aftermath.replicas().stream()
-        .filter(
-            replica ->
-                ConsumerView.of(replica, IsolationLevel.READ_COMMITTED).stream()
-                    .anyMatch(record -> value.equals(record.value())))
+        .filter(replica ->
+            ConsumerView.of(replica, IsolationLevel.READ_COMMITTED).stream()
+                .anyMatch(record -> value.equals(record.value())))
         .map(replica -> "kafka" + replica.nodeId())
         .collect(Collectors.toSet());
   }

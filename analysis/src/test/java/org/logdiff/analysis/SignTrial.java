@@ -171,9 +171,8 @@ final class SignTrial {
       case NO_SKIPPED_EPOCH_AND_ONE_SIDED ->
           holder
               .filter(any -> !signs.skipsEpoch() && isOneSidedInSecondPartition())
-              .map(
-                  node ->
-                      outcome(Premise.away(node, true), wereElectionsClean() && missedAlone(node)));
+              .map(node ->
+                  outcome(Premise.away(node, true), wereElectionsClean() && missedAlone(node)));
       case MIN_ISR -> outcome(Sign.MIN_ISR_WITHOUT_FILE_TIMES).filter(any -> !wasAnyRebuilt());
       case MIN_ISR_WITHOUT_FILE_TIMES ->
           holder
@@ -277,12 +276,10 @@ final class SignTrial {
             .filter(loss -> !loss.kind().isOfTombstone())
             .toList();
     return lost.stream()
-        .anyMatch(
-            one ->
-                lost.stream()
-                    .anyMatch(
-                        other ->
-                            one.offset() == other.offset() && one.replica() != other.replica()));
+        .anyMatch(one ->
+            lost.stream()
+                .anyMatch(
+                    other -> one.offset() == other.offset() && one.replica() != other.replica()));
   }
 
   private boolean wasRetentionAtLeast(long ms) {

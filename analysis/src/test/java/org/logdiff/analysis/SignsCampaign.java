@@ -95,11 +95,10 @@ final class SignsCampaign {
     SignTrial.withFreshHorizons(life)
         .map(fresh -> new SignTrial(fresh, knowledge))
         .filter(SignTrial::isUndecided)
-        .ifPresent(
-            fresh -> {
-              add(undecidedIfFresh, fresh.firstCause(), seed);
-              add("FRESH_DELETE_HORIZONS", seed, fresh, Sign.DELETE_HORIZONS);
-            });
+        .ifPresent(fresh -> {
+          add(undecidedIfFresh, fresh.firstCause(), seed);
+          add("FRESH_DELETE_HORIZONS", seed, fresh, Sign.DELETE_HORIZONS);
+        });
   }
 
   private void add(String name, long seed, SignTrial trial, Sign sign) {
@@ -132,11 +131,9 @@ final class SignsCampaign {
 
   private static void print(String title, Map<?, List<Long>> seedsByKind) {
     System.out.println(title + ":");
-    seedsByKind.forEach(
-        (kind, seeds) ->
-            System.out.printf(
-                "%6d %s; seeds %s%n",
-                seeds.size(), kind, seeds.stream().limit(SEEDS_SHOWN).toList()));
+    seedsByKind.forEach((kind, seeds) ->
+        System.out.printf(
+            "%6d %s; seeds %s%n", seeds.size(), kind, seeds.stream().limit(SEEDS_SHOWN).toList()));
   }
 
   private static List<Path> logDirs(String ofBroker) {
@@ -157,18 +154,16 @@ final class SignsCampaign {
         premises.put(Sign.NO_SKIPPED_EPOCH, Premise.CLEAN);
         signs
             .onlyHolder()
-            .ifPresent(
-                node ->
-                    premises.put(Sign.NO_SKIPPED_EPOCH_AND_ONE_SIDED, Premise.away(node, true)));
+            .ifPresent(node ->
+                premises.put(Sign.NO_SKIPPED_EPOCH_AND_ONE_SIDED, Premise.away(node, true)));
       }
       if (signs.leastRetentionMs() > 0) {
         premises.put(Sign.DELETE_HORIZONS, Premise.retention(signs.leastRetentionMs()));
       }
-      premises.forEach(
-          (sign, premise) ->
-              System.out.printf(
-                  "    by %s: %s%n",
-                  sign, answer(compare(brokers, List.of(partition.partition()), premise).get(0))));
+      premises.forEach((sign, premise) ->
+          System.out.printf(
+              "    by %s: %s%n",
+              sign, answer(compare(brokers, List.of(partition.partition()), premise).get(0))));
     }
   }
 

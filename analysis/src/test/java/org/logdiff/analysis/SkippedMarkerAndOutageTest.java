@@ -71,10 +71,10 @@ class SkippedMarkerAndOutageTest {
     WrittenCase restartedLater =
         new WrittenCase(
             """
-    given: metadata log
-    history: brokers 4 | k=1 | p1: begin k=2 | kill 2 | p1: abort | f=1 | clean | back 2 | p1: init
-    history: g=1 | away 2 3 | restart | back 2 3 | h=1 h=2 | p1: begin j=1 commit | coordinator elsewhere
-    """);
+            given: metadata log
+            history: brokers 4 | k=1 | p1: begin k=2 | kill 2 | p1: abort | f=1 | clean | back 2 | p1: init
+            history: g=1 | away 2 3 | restart | back 2 3 | h=1 h=2 | p1: begin j=1 commit | coordinator elsewhere
+            """);
 
     Trust trust = Trust.of(restartedLater.compare().partitions().get(0));
 

@@ -53,13 +53,11 @@ class StartOrderTest {
               List.of(1, 2, 3), List.of(2), List.of(), leader, null, null, Set.of(), Map.of());
       List<Action> starts =
           Planner.resultOf(facts(FIRST_IS_WRONG, placement)).plan().actions().stream()
-              .filter(
-                  action ->
-                      PlanWords.of(action).title().startsWith("Start kafka2 and kafka3, so that"))
-              .filter(
-                  action ->
-                      action.operations().stream()
-                          .anyMatch(each -> each.type() == Operation.Type.START_WHEN_SAFE))
+              .filter(action ->
+                  PlanWords.of(action).title().startsWith("Start kafka2 and kafka3, so that"))
+              .filter(action ->
+                  action.operations().stream()
+                      .anyMatch(each -> each.type() == Operation.Type.START_WHEN_SAFE))
               .toList();
 
       assertEquals(leader < 0 ? 1 : 0, starts.size());
@@ -80,10 +78,9 @@ class StartOrderTest {
             actions.stream()
                 .filter(action -> action.phase().isUrgent())
                 .flatMap(action -> action.operations().stream())
-                .filter(
-                    each ->
-                        each.type() == Operation.Type.START_WHEN_SAFE
-                            || each.type() == Operation.Type.START_IN_ORDER)
+                .filter(each ->
+                    each.type() == Operation.Type.START_WHEN_SAFE
+                        || each.type() == Operation.Type.START_IN_ORDER)
                 .flatMap(each -> each.nodes().brokers().stream())
                 .map(Broker::nodeId)
                 .toList();
@@ -248,9 +245,8 @@ class StartOrderTest {
   /** The node ids; empty if the plan has no such step. */
   private static List<Integer> order(PartitionFacts... partitions) {
     return steps(partitions)
-        .flatMap(
-            action ->
-                StartOrder.of(action.targets().stream().map(Target::assessment).toList()).stream())
+        .flatMap(action ->
+            StartOrder.of(action.targets().stream().map(Target::assessment).toList()).stream())
         .map(Broker::nodeId)
         .toList();
   }

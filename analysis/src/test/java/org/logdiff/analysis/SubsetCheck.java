@@ -60,10 +60,8 @@ final class SubsetCheck {
     // The metadata logs of stopped brokers cannot show a later reassignment.
     unseen =
         leftOut.stream()
-            .filter(
-                node ->
-                    !partition.placement().isKnown()
-                        || partition.placement().replicas().contains(node))
+            .filter(node ->
+                !partition.placement().isKnown() || partition.placement().replicas().contains(node))
             .toList();
   }
 

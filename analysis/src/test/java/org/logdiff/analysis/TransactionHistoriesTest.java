@@ -122,12 +122,11 @@ class TransactionHistoriesTest {
 
   private static List<List<Long>> firstAborted(Aftermath aftermath) {
     return aftermath.replicas().stream()
-        .map(
-            replica ->
-                replica.segments().stream()
-                    .flatMap(segment -> segment.abortedTransactions().stream())
-                    .map(AbortedTransaction::firstOffset)
-                    .toList())
+        .map(replica ->
+            replica.segments().stream()
+                .flatMap(segment -> segment.abortedTransactions().stream())
+                .map(AbortedTransaction::firstOffset)
+                .toList())
         .toList();
   }
 

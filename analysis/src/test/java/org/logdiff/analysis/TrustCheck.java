@@ -66,12 +66,11 @@ final class TrustCheck {
   /** Whether consumers get another record of the key from another replica. */
   private boolean isSeen(Consequence consequence) {
     return aftermath.replicas().stream()
-            .map(
-                replica ->
-                    ConsumerView.of(replica, IsolationLevel.READ_COMMITTED).stream()
-                        .filter(record -> consequence.key().equals(record.key()))
-                        .mapToLong(ModelRecord::offset)
-                        .max())
+            .map(replica ->
+                ConsumerView.of(replica, IsolationLevel.READ_COMMITTED).stream()
+                    .filter(record -> consequence.key().equals(record.key()))
+                    .mapToLong(ModelRecord::offset)
+                    .max())
             .distinct()
             .count()
         > 1;

@@ -94,12 +94,11 @@ final class TwoFaultsCampaign {
 
   TwoFaultsCampaign(LongStream seeds) {
     Stream.of(Count.values()).forEach(count -> counted.put(count, new ArrayList<>()));
-    seeds.forEach(
-        seed ->
-            TwoFaults.of(drawOf(seed), seed)
-                .ifPresentOrElse(
-                    cluster -> new Trial(cluster, seed).run(),
-                    () -> of(Count.REFUSED).add("seed " + seed)));
+    seeds.forEach(seed ->
+        TwoFaults.of(drawOf(seed), seed)
+            .ifPresentOrElse(
+                cluster -> new Trial(cluster, seed).run(),
+                () -> of(Count.REFUSED).add("seed " + seed)));
   }
 
   /**
@@ -167,20 +166,18 @@ final class TwoFaultsCampaign {
       }
     }
     System.out.println(" plans  seeds");
-    counted.forEach(
-        (count, all) ->
-            System.out.printf(
-                "%6d %6d  %s%n",
-                all.size(),
-                all.stream().map(each -> each.split(",", 2)[0]).distinct().count(),
-                count.words));
+    counted.forEach((count, all) ->
+        System.out.printf(
+            "%6d %6d  %s%n",
+            all.size(),
+            all.stream().map(each -> each.split(",", 2)[0]).distinct().count(),
+            count.words));
     System.out.println("Plans with a question after a single fault:");
-    questions.forEach(
-        (kind, all) -> {
-          long asked = all.stream().filter(each -> each).count();
-          System.out.printf(
-              "%5d of %4d  %3d%%  %s%n", asked, all.size(), 100 * asked / all.size(), kind);
-        });
+    questions.forEach((kind, all) -> {
+      long asked = all.stream().filter(each -> each).count();
+      System.out.printf(
+          "%5d of %4d  %3d%%  %s%n", asked, all.size(), 100 * asked / all.size(), kind);
+    });
   }
 
   List<String> of(Count count) {
@@ -375,10 +372,9 @@ final class TwoFaultsCampaign {
           && offset.isPresent()
           && partition.facts().replicas().stream()
               .filter(each -> !wrongBefore.get(each.nodeId()).contains(key))
-              .allMatch(
-                  each ->
-                      offset.getAsLong() < each.logStartOffset()
-                          || isDamagedAt(offset.getAsLong(), each, partition));
+              .allMatch(each ->
+                  offset.getAsLong() < each.logStartOffset()
+                      || isDamagedAt(offset.getAsLong(), each, partition));
     }
 
     private boolean isDamagedAt(long offset, ReplicaSummary replica, Assessment partition) {

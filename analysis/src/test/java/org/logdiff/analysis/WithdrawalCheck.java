@@ -91,11 +91,10 @@ final class WithdrawalCheck {
         && finding.assumptions().stream()
             .filter(assumption -> assumption.contains(NO_OUTAGE))
             .map(assumption -> assumption.substring(0, assumption.indexOf(NO_OUTAGE)))
-            .anyMatch(
-                names ->
-                    truth.absences().stream()
-                        .filter(away -> truth.untilMs(away) >= sinceMs)
-                        .anyMatch(away -> names.contains("kafka" + away.nodeId())));
+            .anyMatch(names ->
+                truth.absences().stream()
+                    .filter(away -> truth.untilMs(away) >= sinceMs)
+                    .anyMatch(away -> names.contains("kafka" + away.nodeId())));
   }
 
   private static long lowestOffset(Finding finding) {

@@ -21,10 +21,9 @@ class WorkloadsTest {
     assertTrue(
         life.aftermath().transactions().stream()
             .map(each -> each.endOffset().orElseThrow())
-            .anyMatch(
-                marker ->
-                    life.witnessed().received().values().stream()
-                        .anyMatch(offsets -> !offsets.contains(marker))));
+            .anyMatch(marker ->
+                life.witnessed().received().values().stream()
+                    .anyMatch(offsets -> !offsets.contains(marker))));
     assertEquals(
         transaction.name().endsWith("RETIRES"),
         life.aftermath().replicas().stream()

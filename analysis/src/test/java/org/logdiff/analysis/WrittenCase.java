@@ -103,12 +103,11 @@ final class WrittenCase {
           ComparedHistory.compare(
               life.logDirs(directory.path()),
               new OperatorStatement(given.contains("--no-unclean-election"), Optional.empty()),
-              assertDoesNotThrow(
-                  () ->
-                      GivenConfig.of(
-                          given.contains("small offset map")
-                              ? List.of("log.cleaner.dedupe.buffer.size=72")
-                              : given.contains("default offset map") ? DEFAULT_MAP : List.of())));
+              assertDoesNotThrow(() ->
+                  GivenConfig.of(
+                      given.contains("small offset map")
+                          ? List.of("log.cleaner.dedupe.buffer.size=72")
+                          : given.contains("default offset map") ? DEFAULT_MAP : List.of())));
       assertEquals(List.of(), report.failures());
       return report;
     }

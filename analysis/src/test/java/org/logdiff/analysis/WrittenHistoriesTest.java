@@ -788,10 +788,9 @@ class WrittenHistoriesTest {
             "disputed-value on null at 1");
     assertTrue(
         findings.stream()
-            .allMatch(
-                finding ->
-                    finding.readings().stream()
-                        .anyMatch(reading -> "kafka3".equals(reading.replica()))));
+            .allMatch(finding ->
+                finding.readings().stream()
+                    .anyMatch(reading -> "kafka3".equals(reading.replica()))));
   }
 
   /** The data is gone with the next log start, and another ABORT has ended it since. */

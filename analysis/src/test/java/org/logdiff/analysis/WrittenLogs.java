@@ -309,11 +309,10 @@ public final class WrittenLogs {
     for (List<String> words : REWORDINGS) {
       if (random.nextBoolean()) {
         for (List<Line> own : lines.values()) {
-          own.replaceAll(
-              line ->
-                  line.atMs < fromMs
-                      ? line
-                      : new Line(line.atMs, line.message.replace(words.get(0), words.get(1))));
+          own.replaceAll(line ->
+              line.atMs < fromMs
+                  ? line
+                  : new Line(line.atMs, line.message.replace(words.get(0), words.get(1))));
         }
       }
     }
@@ -342,12 +341,11 @@ public final class WrittenLogs {
               : random.nextInt(first, times.size());
       long salt = random.nextLong();
       isKept =
-          isKept.and(
-              (node, line) ->
-                  (only > 0 && node != only)
-                      || line.atMs < times.get(first)
-                      || line.atMs > times.get(last)
-                      || (kind == 3 && new SplittableRandom(salt + line.hashCode()).nextBoolean()));
+          isKept.and((node, line) ->
+              (only > 0 && node != only)
+                  || line.atMs < times.get(first)
+                  || line.atMs > times.get(last)
+                  || (kind == 3 && new SplittableRandom(salt + line.hashCode()).nextBoolean()));
     }
     return files(isKept);
   }
@@ -370,28 +368,25 @@ public final class WrittenLogs {
 
   private Map<String, String> files(BiPredicate<Integer, Line> isKept) {
     Map<String, String> logs = new TreeMap<>();
-    lines.forEach(
-        (node, own) -> {
-          long aheadMs =
-              skewMs(node)
-                  + zonesMs.computeIfAbsent(node, any -> random.nextInt(-16, 20) * 1_800_000L);
-          for (int from = 0, file = 0; from < own.size(); file++) {
-            int until = Math.min(own.size(), from + 1 + random.nextInt(20));
-            String text =
-                own.subList(from, until).stream()
-                    .filter(line -> isKept.test(node, line))
-                    .map(
-                        line ->
-                            "["
-                                + TIME.format(Instant.ofEpochMilli(line.atMs + aheadMs))
-                                + "] INFO "
-                                + line.message
-                                + " (state.change.logger)\n")
-                    .collect(Collectors.joining());
-            logs.put("kafka%d/server.log.%03d".formatted(node, file), text);
-            from = until;
-          }
-        });
+    lines.forEach((node, own) -> {
+      long aheadMs =
+          skewMs(node) + zonesMs.computeIfAbsent(node, any -> random.nextInt(-16, 20) * 1_800_000L);
+      for (int from = 0, file = 0; from < own.size(); file++) {
+        int until = Math.min(own.size(), from + 1 + random.nextInt(20));
+        String text =
+            own.subList(from, until).stream()
+                .filter(line -> isKept.test(node, line))
+                .map(line ->
+                    "["
+                        + TIME.format(Instant.ofEpochMilli(line.atMs + aheadMs))
+                        + "] INFO "
+                        + line.message
+                        + " (state.change.logger)\n")
+                .collect(Collectors.joining());
+        logs.put("kafka%d/server.log.%03d".formatted(node, file), text);
+        from = until;
+      }
+    });
     return logs;
   }
 }

@@ -82,18 +82,17 @@ final class FailedRun {
   /** Has the failure reported if a signal ends the process, as a scheduler's timeout does. */
   static void reportOnSignals(Console console, String... arguments) {
     if (isMonitored(arguments)) {
-      SIGNALS.forEach(
-          (signal, number) ->
-              Signals.register(
-                  signal,
-                  () -> {
-                    try {
-                      console.log().complained("interrupted by SIG" + signal);
-                      report(console, arguments);
-                    } finally {
-                      System.exit(STATUS_OF_SIGNAL_0 + number);
-                    }
-                  }));
+      SIGNALS.forEach((signal, number) ->
+          Signals.register(
+              signal,
+              () -> {
+                try {
+                  console.log().complained("interrupted by SIG" + signal);
+                  report(console, arguments);
+                } finally {
+                  System.exit(STATUS_OF_SIGNAL_0 + number);
+                }
+              }));
     }
   }
 

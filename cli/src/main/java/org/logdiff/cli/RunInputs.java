@@ -76,19 +76,16 @@ final class RunInputs {
     return OutputArguments.FILES.stream()
         .filter(run::hasMatchedOption)
         .flatMap(name -> run.matchedOption(name).originalStringValues().stream())
-        .anyMatch(
-            output ->
-                new File(output).toURI().normalize().equals(new File(file).toURI().normalize()));
+        .anyMatch(output ->
+            new File(output).toURI().normalize().equals(new File(file).toURI().normalize()));
   }
 
   private static List<String> directories(ParseResult run) {
     List<ArgSpec> arguments = new ArrayList<>();
     // With --misdirected, the argument in the place of the key is a directory too.
     run.commandSpec().positionalParameters().stream()
-        .filter(
-            each ->
-                DIRECTORY_LABELS.contains(each.paramLabel())
-                    || run.hasMatchedOption("--misdirected"))
+        .filter(each ->
+            DIRECTORY_LABELS.contains(each.paramLabel()) || run.hasMatchedOption("--misdirected"))
         .forEach(arguments::add);
     if (run.hasMatchedOption("--beside")) {
       arguments.add(run.matchedOption("--beside"));

@@ -132,9 +132,8 @@ final class UnknownOption {
     ToIntFunction<String> edits = option -> NearestNames.distance(option.substring(2), word);
     return options.stream()
         .filter(option -> option.startsWith("--") && word.length() > 2)
-        .filter(
-            option ->
-                option.contains(word) || edits.applyAsInt(option) <= (word.length() > 3 ? 2 : 1))
+        .filter(option ->
+            option.contains(word) || edits.applyAsInt(option) <= (word.length() > 3 ? 2 : 1))
         .min(Comparator.comparingInt(edits))
         .map(option -> "did you mean " + option + "?");
   }

@@ -318,10 +318,8 @@ class AlarmLawTest {
       List<Integer> all = log.replicas();
       List<Integer> correct =
           all.stream()
-              .filter(
-                  node ->
-                      losses.stream()
-                          .noneMatch(each -> each.log == log && log.has(node, each.offset)))
+              .filter(node ->
+                  losses.stream().noneMatch(each -> each.log == log && log.has(node, each.offset)))
               .toList();
       if (!isBrokerDown && !correct.isEmpty() && !hidden.contains(topic)) {
         assign(topic, correct);
@@ -455,12 +453,8 @@ class AlarmLawTest {
           if (finding.path("id").asText().startsWith("lost-")) {
             losses.stream()
                 .filter(each -> partition.path("partition").asText().equals(each.topic + "-0"))
-                .filter(
-                    each ->
-                        finding
-                            .path("summary")
-                            .asText()
-                            .matches(".*offsets? " + each.offset + "\\b.*"))
+                .filter(each ->
+                    finding.path("summary").asText().matches(".*offsets? " + each.offset + "\\b.*"))
                 .forEach(found::add);
           }
         }
@@ -481,10 +475,9 @@ class AlarmLawTest {
       if (!remaining().isEmpty()) {
         assertNotEquals(0, run.gauge(prefix + "exit_status"), () -> describe(run));
         remaining().stream()
-            .map(
-                each ->
-                    each.kind()
-                        + (each.holders() == each.log.replicas().size() ? " on all replicas" : ""))
+            .map(each ->
+                each.kind()
+                    + (each.holders() == each.log.replicas().size() ? " on all replicas" : ""))
             .distinct()
             .forEach(what -> checked.merge("with a lost " + what, 1, Integer::sum));
       }

@@ -113,14 +113,13 @@ class BrokerIdLawTest {
           pointer,
           MENTION
               .matcher(text)
-              .replaceAll(
-                  mention -> {
-                    String name = names.get(Integer.parseInt(mention.group(2)));
-                    if (mention.group(1) != null) {
-                      return "/" + name;
-                    }
-                    return NEUTRAL.contains(text) ? name : "directory \"" + name + '"';
-                  }));
+              .replaceAll(mention -> {
+                String name = names.get(Integer.parseInt(mention.group(2)));
+                if (mention.group(1) != null) {
+                  return "/" + name;
+                }
+                return NEUTRAL.contains(text) ? name : "directory \"" + name + '"';
+              }));
     }
 
     List<Integer> directoriesInSentence() {

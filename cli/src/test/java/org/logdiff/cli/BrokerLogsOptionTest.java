@@ -288,12 +288,11 @@ class BrokerLogsOptionTest {
         Files.write(
             folder.resolve("z.log"),
             IntStream.range(0, 30_000)
-                .mapToObj(
-                    i ->
-                        "[Partition bar-"
-                            + i % 7
-                            + " broker=1] ISR updated to 1,2  and version updated to "
-                            + i)
+                .mapToObj(i ->
+                    "[Partition bar-"
+                        + i % 7
+                        + " broker=1] ISR updated to 1,2  and version updated to "
+                        + i)
                 .toList(),
             StandardCharsets.UTF_16);
     assertDecided(
@@ -406,15 +405,14 @@ class BrokerLogsOptionTest {
               folder.resolve(broker + ".log"),
               lines().stream()
                   .filter(line -> line.broker.equals(broker))
-                  .map(
-                      line ->
-                          line.at
-                              + " "
-                              + SECRET
-                              + " "
-                              + line.message.replace("properties {", "properties {" + SECRET + ", ")
-                              + " "
-                              + SECRET)
+                  .map(line ->
+                      line.at
+                          + " "
+                          + SECRET
+                          + " "
+                          + line.message.replace("properties {", "properties {" + SECRET + ", ")
+                          + " "
+                          + SECRET)
                   .toList());
       Path copy = folder.resolve(broker + ".tar.zst");
       console(

@@ -49,9 +49,8 @@ class CleanerTableTest {
 
   static Stream<Sample> losses() {
     return Samples.all().stream()
-        .filter(
-            sample ->
-                sample.name().matches("(lost-(tombstone|abort|commit)|stuck|last-surv|two-late).*"))
+        .filter(sample ->
+            sample.name().matches("(lost-(tombstone|abort|commit)|stuck|last-surv|two-late).*"))
         .filter(sample -> Files.isDirectory(sample.broker("kafka1").resolve("foo-0")));
   }
 

@@ -142,12 +142,11 @@ class CollectCommandTest {
             .toList();
     assertFalse(names.isEmpty());
     String redacted = contents(broker, "--redact", secret('a'));
-    names.forEach(
-        name ->
-            assertFalse(
-                redacted.contains((char) name.length() + name)
-                    || redacted.contains("transactional id " + name + ")"),
-                name));
+    names.forEach(name ->
+        assertFalse(
+            redacted.contains((char) name.length() + name)
+                || redacted.contains("transactional id " + name + ")"),
+            name));
   }
 
   @Test

@@ -38,10 +38,9 @@ class CommandsPageTest {
     assertEquals(
         List.of("compare", "help"),
         CommandTree.names().stream()
-            .filter(
-                name ->
-                    !page.contains("\n## logdiff " + name + "\n")
-                        && !page.contains("[`" + name + "`]("))
+            .filter(name ->
+                !page.contains("\n## logdiff " + name + "\n")
+                    && !page.contains("[`" + name + "`]("))
             .toList());
   }
 
@@ -68,15 +67,14 @@ class CommandsPageTest {
       List<String> options = OPTION.matcher(cells[1]).results().map(MatchResult::group).toList();
       assertEquals(
           CommandTree.names().stream()
-              .filter(
-                  name ->
-                      PROGRAM
-                          .getSubcommands()
-                          .get(name)
-                          .getCommandSpec()
-                          .optionsMap()
-                          .keySet()
-                          .containsAll(options))
+              .filter(name ->
+                  PROGRAM
+                      .getSubcommands()
+                      .get(name)
+                      .getCommandSpec()
+                      .optionsMap()
+                      .keySet()
+                      .containsAll(options))
               .collect(Collectors.toSet()),
           Set.of(cells[3].split(", ", -1)),
           cells[1]);
@@ -121,11 +119,10 @@ class CommandsPageTest {
           page.lines()
               .filter(line -> line.startsWith("| `" + name + "` |"))
               .map(row -> row.split("\\|", -1))
-              .flatMap(
-                  cells ->
-                      IntStream.range(0, 4)
-                          .filter(status -> !cells[status + 2].isBlank())
-                          .mapToObj(String::valueOf))
+              .flatMap(cells ->
+                  IntStream.range(0, 4)
+                      .filter(status -> !cells[status + 2].isBlank())
+                      .mapToObj(String::valueOf))
               .collect(Collectors.toSet());
       assertEquals(listed, filled, name);
       assertTrue(page.contains("`" + name + "`"), name);
@@ -137,9 +134,8 @@ class CommandsPageTest {
     OPTION
         .matcher(options)
         .results()
-        .forEach(
-            option ->
-                assertTrue(
-                    spec.optionsMap().containsKey(option.group()), command + " " + option.group()));
+        .forEach(option ->
+            assertTrue(
+                spec.optionsMap().containsKey(option.group()), command + " " + option.group()));
   }
 }

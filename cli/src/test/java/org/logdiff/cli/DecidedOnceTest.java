@@ -35,10 +35,9 @@ class DecidedOnceTest {
         ProgramClasses.ALL.stream()
             .flatMap(type -> type.getFields().stream())
             .filter(field -> field.getRawType().isAssignableTo(Set.class))
-            .filter(
-                field ->
-                    field.getAllInvolvedRawTypes().stream()
-                        .anyMatch(JavaClass.Predicates.equivalentTo(FindingKind.class)))
+            .filter(field ->
+                field.getAllInvolvedRawTypes().stream()
+                    .anyMatch(JavaClass.Predicates.equivalentTo(FindingKind.class)))
             .map(field -> field.getFullName())
             .toList());
   }

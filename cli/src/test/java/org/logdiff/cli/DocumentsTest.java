@@ -34,21 +34,19 @@ class DocumentsTest {
     CommandLine program = CommandTree.of(new TestConsole().console, "help");
     program
         .getSubcommands()
-        .forEach(
-            (name, command) -> {
-              if (name.equals("help")) {
-                return;
-              }
-              String page = DOCUMENTS.get("share/man/man1/logdiff-" + name + ".1");
-              command
-                  .getCommandSpec()
-                  .options()
-                  .forEach(
-                      option ->
-                          assertTrue(
-                              page.contains(option.longestName().replace("-", "\\-")),
-                              name + " " + option.longestName()));
-            });
+        .forEach((name, command) -> {
+          if (name.equals("help")) {
+            return;
+          }
+          String page = DOCUMENTS.get("share/man/man1/logdiff-" + name + ".1");
+          command
+              .getCommandSpec()
+              .options()
+              .forEach(option ->
+                  assertTrue(
+                      page.contains(option.longestName().replace("-", "\\-")),
+                      name + " " + option.longestName()));
+        });
     assertEquals(program.getSubcommands().size(), pages().count()); // help's place is logdiff's own
   }
 

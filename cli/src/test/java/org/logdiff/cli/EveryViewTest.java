@@ -67,9 +67,8 @@ class EveryViewTest {
   private static final List<CommandSpec> COMMANDS =
       CommandTree.names().stream()
           .map(name -> CommandTree.command(name, TestConsole.pipe().console).getCommandSpec())
-          .filter(
-              each ->
-                  each.findOption("--partition") != null && each.findOption("--verbose") != null)
+          .filter(each ->
+              each.findOption("--partition") != null && each.findOption("--verbose") != null)
           .toList();
 
   /** Those that show what is at the current offset. */
@@ -125,15 +124,11 @@ class EveryViewTest {
       } else {
         Stream<String> files =
             command.options().stream()
-                .filter(
-                    each ->
-                        each.paramLabel().equals("FILE")
-                            && String.join(" ", each.description()).matches("(Also w|W)rite.*"))
-                .map(
-                    each ->
-                        each.longestName()
-                            + "="
-                            + folder.resolve(command.name() + each.longestName()));
+                .filter(each ->
+                    each.paramLabel().equals("FILE")
+                        && String.join(" ", each.description()).matches("(Also w|W)rite.*"))
+                .map(each ->
+                    each.longestName() + "=" + folder.resolve(command.name() + each.longestName()));
         views.put(
             command.name(),
             partition.run(
@@ -205,12 +200,11 @@ class EveryViewTest {
             .toList();
     assertTrue(
         candidates.stream()
-            .anyMatch(
-                truth ->
-                    (!transaction.marker().isKnownMarker()
-                            || transaction.marker().name().equals(truth.get("outcome").asText()))
-                        && transaction.markerOffsets().stream()
-                            .allMatch(at -> at.contains(truth.get("markerOffset").asLong()))),
+            .anyMatch(truth ->
+                (!transaction.marker().isKnownMarker()
+                        || transaction.marker().name().equals(truth.get("outcome").asText()))
+                    && transaction.markerOffsets().stream()
+                        .allMatch(at -> at.contains(truth.get("markerOffset").asLong()))),
         candidates::toString);
     for (Path broker : partition.sample().brokers()) {
       String name = broker.getFileName().toString();
@@ -248,12 +242,10 @@ class EveryViewTest {
             partition.json("txns", "--json=-").get("lostMarkers").valueStream())) {
       List<String> stated =
           markers
-              .map(
-                  marker ->
-                      Stream.of(
-                              "/type", "/certainty/replica", "/certainty/type", "/certainty/offset")
-                          .map(field -> marker.at(field).asText())
-                          .collect(Collectors.joining(" ")))
+              .map(marker ->
+                  Stream.of("/type", "/certainty/replica", "/certainty/type", "/certainty/offset")
+                      .map(field -> marker.at(field).asText())
+                      .collect(Collectors.joining(" ")))
               .toList();
       assertTrue(stated.contains(expected), expected + " in " + stated);
     }
@@ -310,9 +302,8 @@ class EveryViewTest {
     long reached =
         partition.sample().brokers().stream()
             .map(each -> partition.consumedFrom(each.getFileName().toString()))
-            .filter(
-                each ->
-                    each.path("lastStableOffset").asLong() < each.path("highWatermark").asLong())
+            .filter(each ->
+                each.path("lastStableOffset").asLong() < each.path("highWatermark").asLong())
             .mapToLong(each -> each.get("position").asLong())
             .min()
             .orElse(Long.MAX_VALUE);
@@ -320,17 +311,16 @@ class EveryViewTest {
         .truthOf("produced")
         .filter(each -> each.get("offset").asLong() >= reached)
         .limit(10)
-        .forEach(
-            record -> {
-              String answer = partition.run("key", record.get("key").asText());
-              assertFalse(
-                  answer.startsWith(
-                      "Consumers get the value at offset "
-                          + record.get("offset")
-                          + " of "
-                          + partition.name()),
-                  answer);
-            });
+        .forEach(record -> {
+          String answer = partition.run("key", record.get("key").asText());
+          assertFalse(
+              answer.startsWith(
+                  "Consumers get the value at offset "
+                      + record.get("offset")
+                      + " of "
+                      + partition.name()),
+              answer);
+        });
   }
 
   /** The leader is -1 for a sample as it is. In the last three, broker 2 is still down. */
@@ -427,14 +417,13 @@ class EveryViewTest {
     Pattern.compile("(?s)<article [^>]*id=\"finding-(\\d+)\".*?</article>")
         .matcher(page)
         .results()
-        .forEach(
-            each ->
-                articles.put(
-                    each.group(1),
-                    each.group()
-                        .replaceAll("</d[td]>", "|")
-                        .replaceAll("<[^>]*>", "")
-                        .replace("&#39;", "'")));
+        .forEach(each ->
+            articles.put(
+                each.group(1),
+                each.group()
+                    .replaceAll("</d[td]>", "|")
+                    .replaceAll("<[^>]*>", "")
+                    .replace("&#39;", "'")));
     return articles;
   }
 
@@ -681,11 +670,10 @@ class EveryViewTest {
     words.add(
         truth
             .transaction()
-            .map(
-                each ->
-                    each.get("outcome").asText()
-                        + " marker of transaction "
-                        + each.get("transactionalId"))
+            .map(each ->
+                each.get("outcome").asText()
+                    + " marker of transaction "
+                    + each.get("transactionalId"))
             .orElse("tombstone"));
     if (!isExact && truth.transaction().isPresent()) {
       words.add("ed at " + Times.readableIn(facts.at("/decided/from").asText()) + ")");
@@ -740,10 +728,8 @@ class EveryViewTest {
     JsonNode name = partition.transactionAt(records.first()).orElseThrow().get("name");
     return partition
         .truthOf("produced")
-        .filter(
-            each ->
-                name.equals(each.get("transaction"))
-                    && records.contains(each.get("offset").asLong()))
+        .filter(each ->
+            name.equals(each.get("transaction")) && records.contains(each.get("offset").asLong()))
         .limit(3);
   }
 

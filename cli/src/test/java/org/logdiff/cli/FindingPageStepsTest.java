@@ -171,11 +171,10 @@ class FindingPageStepsTest {
               .append(instruction.commands().isEmpty() ? "\n" : "\n\n");
           instruction
               .commands()
-              .forEach(
-                  command ->
-                      command
-                          .lines(CODE_WIDTH)
-                          .forEach(line -> text.append("    ").append(line).append('\n')));
+              .forEach(command ->
+                  command
+                      .lines(CODE_WIDTH)
+                      .forEach(line -> text.append("    ").append(line).append('\n')));
         }
       }
     }
@@ -205,16 +204,14 @@ class FindingPageStepsTest {
                     .map(file -> new Exhibit("broker 2", Path.of(file), 0, 0, 0L, ""))
                     .toList())
             .detail(
-                FindingDetail.of(
-                    it -> {
-                      it.open.wasOutcomeSought = true;
-                      it.open.isAbandoned = true;
-                      it.open.wasMarkerWritten = isHanging;
-                      it.open.isCommitted = isHanging;
-                      it.open.isLostInLeaderChange =
-                          kind == FindingKind.MARKER_LOST_ON_ALL_REPLICAS;
-                      it.files.wasFirstUsedLast = true;
-                    }))
+                FindingDetail.of(it -> {
+                  it.open.wasOutcomeSought = true;
+                  it.open.isAbandoned = true;
+                  it.open.wasMarkerWritten = isHanging;
+                  it.open.isCommitted = isHanging;
+                  it.open.isLostInLeaderChange = kind == FindingKind.MARKER_LOST_ON_ALL_REPLICAS;
+                  it.files.wasFirstUsedLast = true;
+                }))
             .doubtedIf(kind == FindingKind.MISSING_SEGMENT, CopyDoubt.Reason.FILE_LEFT_OUT);
     List<Finding> findings = List.of(finding.build());
     boolean isAway =
@@ -231,22 +228,21 @@ class FindingPageStepsTest {
             Map.of());
     List<ReplicaSummary> replicas =
         (isCompared ? IntStream.of(1, 2, 3) : IntStream.of(2))
-            .mapToObj(
-                node ->
-                    new ReplicaSummary(
-                        "broker " + node,
-                        Path.of("foo-0"),
-                        node,
-                        0L,
-                        9L,
-                        9L,
-                        9L,
-                        9L,
-                        1,
-                        0,
-                        0,
-                        null,
-                        null))
+            .mapToObj(node ->
+                new ReplicaSummary(
+                    "broker " + node,
+                    Path.of("foo-0"),
+                    node,
+                    0L,
+                    9L,
+                    9L,
+                    9L,
+                    9L,
+                    1,
+                    0,
+                    0,
+                    null,
+                    null))
             .toList();
     return PartitionFacts.of(
         new PartitionReport(

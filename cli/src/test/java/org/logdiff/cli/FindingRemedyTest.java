@@ -42,13 +42,12 @@ class FindingRemedyTest {
     Program.run(test.console, (command.replace("%s", logDir) + " --json -").split(" ", -1));
     Map<String, JsonNode> remedies = new HashMap<>();
     for (JsonNode findings : new ObjectMapper().readTree(test.out()).findValues("findings")) {
-      findings.forEach(
-          each -> {
-            if (each.has("remedy")) {
-              assertFalse(each.get("remedy").isEmpty(), each::toString);
-              remedies.put(each.get("fingerprint").asText(), each.get("remedy"));
-            }
-          });
+      findings.forEach(each -> {
+        if (each.has("remedy")) {
+          assertFalse(each.get("remedy").isEmpty(), each::toString);
+          remedies.put(each.get("fingerprint").asText(), each.get("remedy"));
+        }
+      });
     }
     assertFalse(remedies.isEmpty(), test::err);
     return remedies;

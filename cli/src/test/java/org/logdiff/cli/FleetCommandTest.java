@@ -52,16 +52,14 @@ class FleetCommandTest {
     assertEquals(
         planted,
         rows.stream()
-            .flatMap(
-                row ->
-                    row.findValuesAsText("id").stream()
-                        .map(
-                            id ->
-                                row.get("cluster").asText()
-                                    + " "
-                                    + row.get("partition").asText()
-                                    + " "
-                                    + id))
+            .flatMap(row ->
+                row.findValuesAsText("id").stream()
+                    .map(id ->
+                        row.get("cluster").asText()
+                            + " "
+                            + row.get("partition").asText()
+                            + " "
+                            + id))
             .distinct()
             .sorted()
             .toList());

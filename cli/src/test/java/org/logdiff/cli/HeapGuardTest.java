@@ -36,11 +36,9 @@ class HeapGuardTest {
   private static int firstExhaustedSecond(long collectingMsPerSecond, double usedShare) {
     HeapGuard guard = new HeapGuard();
     return IntStream.range(0, 60)
-        .filter(
-            second ->
-                guard.isExhausted(
-                    new HeapGuard.Reading(
-                        1000L * second, collectingMsPerSecond * second, usedShare)))
+        .filter(second ->
+            guard.isExhausted(
+                new HeapGuard.Reading(1000L * second, collectingMsPerSecond * second, usedShare)))
         .findFirst()
         .orElse(-1);
   }

@@ -57,11 +57,10 @@ class InspectCommandTest {
         run(partition.toString(), "--show-keys", "--show-values", "--hex", "--decode", decode);
     test.out()
         .lines()
-        .forEach(
-            line -> {
-              assertTrue(Printable.columns(line) <= 80, line);
-              assertTrue(line.chars().noneMatch(Character::isISOControl), line);
-            });
+        .forEach(line -> {
+          assertTrue(Printable.columns(line) <= 80, line);
+          assertTrue(line.chars().noneMatch(Character::isISOControl), line);
+        });
     assertFalse(test.out().contains("\u202e"));
   }
 
@@ -71,10 +70,8 @@ class InspectCommandTest {
     assertTrue(
         table
             .lines()
-            .allMatch(
-                line ->
-                    Printable.columns(line) <= 80
-                        && line.chars().noneMatch(Character::isISOControl)),
+            .allMatch(line ->
+                Printable.columns(line) <= 80 && line.chars().noneMatch(Character::isISOControl)),
         table);
     assertFalse(table.contains("\u202e"));
     assertTrue(table.contains("quotes"), table);

@@ -87,10 +87,9 @@ class LayersTest {
     return classesIn(parent)
         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
         .filter(use -> use.getTargetClass().getPackageName().startsWith(parent))
-        .filter(
-            use ->
-                order.indexOf(part.apply(use.getTargetClass().getBaseComponentType()))
-                    > order.indexOf(part.apply(use.getOriginClass())))
+        .filter(use ->
+            order.indexOf(part.apply(use.getTargetClass().getBaseComponentType()))
+                > order.indexOf(part.apply(use.getOriginClass())))
         .map(use -> use.getOriginClass().getName() + " uses " + use.getTargetClass().getName())
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -138,12 +138,11 @@ class LibraryPageTest {
   /** The owners of the called members, and the types in their signatures. */
   private static Stream<JavaClass> usedTypes() {
     return accesses.stream()
-        .flatMap(
-            access ->
-                Stream.concat(
-                    Stream.of(access.getTargetOwner()),
-                    access.getTarget().resolveMember().stream()
-                        .flatMap(member -> member.getAllInvolvedRawTypes().stream())))
+        .flatMap(access ->
+            Stream.concat(
+                Stream.of(access.getTargetOwner()),
+                access.getTarget().resolveMember().stream()
+                    .flatMap(member -> member.getAllInvolvedRawTypes().stream())))
         .map(JavaClass::getBaseComponentType)
         .filter(LibraryPageTest::isOfLibrary);
   }

@@ -86,12 +86,11 @@ class LossRowsTest {
           ROW.matcher(screen)
               .results()
               .filter(row -> isOfKind(row.group(1), kind))
-              .anyMatch(
-                  row ->
-                      Long.parseLong(row.group(2)) <= offset
-                          && offset
-                              <= Long.parseLong(
-                                  Objects.requireNonNullElse(row.group(3), row.group(2)))),
+              .anyMatch(row ->
+                  Long.parseLong(row.group(2)) <= offset
+                      && offset
+                          <= Long.parseLong(
+                              Objects.requireNonNullElse(row.group(3), row.group(2)))),
           loss + "\n" + screen);
     }
   }

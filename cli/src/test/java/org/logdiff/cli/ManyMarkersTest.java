@@ -74,12 +74,11 @@ class ManyMarkersTest {
   @Test
   void theLastingFingerprintOfEarlierMarkersMutesNoLaterOne() throws IOException {
     List<String> later = new ArrayList<>();
-    findings.forEach(
-        each -> {
-          if (each.get("producerId").asInt() >= 1040) {
-            later.add(each.get("fingerprint").asText());
-          }
-        });
+    findings.forEach(each -> {
+      if (each.get("producerId").asInt() >= 1040) {
+        later.add(each.get("fingerprint").asText());
+      }
+    });
     Path known = Files.write(results.resolve("known"), later);
     JsonNode earlier = incident("--known", known);
     Files.writeString(known, earlier.get("lastingFingerprint").asText());

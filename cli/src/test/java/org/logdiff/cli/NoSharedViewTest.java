@@ -49,10 +49,9 @@ class NoSharedViewTest {
     assertEquals(
         List.of(),
         SHARING.stream()
-            .filter(
-                method ->
-                    method.getRawParameterTypes().stream()
-                        .anyMatch(type -> type.isEquivalentTo(EvidenceView.class)))
+            .filter(method ->
+                method.getRawParameterTypes().stream()
+                    .anyMatch(type -> type.isEquivalentTo(EvidenceView.class)))
             .map(JavaCodeUnit::getFullName)
             .sorted()
             .toList());

@@ -93,21 +93,17 @@ class OneResultTest {
     assertEquals(
         List.of(),
         ProgramClasses.ALL.stream()
-            .filter(
-                type ->
-                    Stream.of(
-                            Advice.class,
-                            Action.class,
-                            Operation.class,
-                            RescueStep.class,
-                            RescuePlan.Step.class)
-                        .anyMatch(type::isAssignableTo))
+            .filter(type ->
+                Stream.of(
+                        Advice.class,
+                        Action.class,
+                        Operation.class,
+                        RescueStep.class,
+                        RescuePlan.Step.class)
+                    .anyMatch(type::isAssignableTo))
             .flatMap(type -> type.getConstructorCallsToSelf().stream())
-            .filter(
-                call ->
-                    !call.getOriginOwner()
-                        .getPackageName()
-                        .startsWith(Planner.class.getPackageName()))
+            .filter(call ->
+                !call.getOriginOwner().getPackageName().startsWith(Planner.class.getPackageName()))
             .map(JavaAccess::getDescription)
             .toList());
   }

@@ -167,12 +167,11 @@ class OneScreenTest {
     return Pattern.compile("(?m)^  (?:(\\d+)-)?(\\d+)\\. ")
         .matcher(text)
         .results()
-        .flatMap(
-            step ->
-                IntStream.rangeClosed(
-                        Integer.parseInt(Objects.requireNonNullElse(step.group(1), step.group(2))),
-                        Integer.parseInt(step.group(2)))
-                    .boxed())
+        .flatMap(step ->
+            IntStream.rangeClosed(
+                    Integer.parseInt(Objects.requireNonNullElse(step.group(1), step.group(2))),
+                    Integer.parseInt(step.group(2)))
+                .boxed())
         .toList();
   }
 

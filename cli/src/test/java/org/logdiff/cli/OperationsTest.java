@@ -72,13 +72,11 @@ class OperationsTest {
                 .toList();
         String text = instructions.get(i).get("text").asText();
         requireFittingCommands(step, i);
-        SENTENCES.forEach(
-            (type, sentence) ->
-                assertTrue(
-                    !sentence.matcher(text).find()
-                        || types.stream().anyMatch(each -> each.startsWith(type)),
-                    () ->
-                        "plan/Operations or AdviceBuilder.asking lacks " + type + " for: " + text));
+        SENTENCES.forEach((type, sentence) ->
+            assertTrue(
+                !sentence.matcher(text).find()
+                    || types.stream().anyMatch(each -> each.startsWith(type)),
+                () -> "plan/Operations or AdviceBuilder.asking lacks " + type + " for: " + text));
       }
       List<Integer> places =
           step.path("operations")
@@ -195,14 +193,13 @@ class OperationsTest {
     return step(document, type)
         .get("operations")
         .valueStream()
-        .map(
-            each ->
-                "%s %s %s=%s"
-                    .formatted(
-                        each.get("instruction"),
-                        each.get("type").asText(),
-                        each.at("/nodes/listed/0/name").asText(),
-                        each.at("/nodes/listed/0/nodeId")))
+        .map(each ->
+            "%s %s %s=%s"
+                .formatted(
+                    each.get("instruction"),
+                    each.get("type").asText(),
+                    each.at("/nodes/listed/0/name").asText(),
+                    each.at("/nodes/listed/0/nodeId")))
         .toList();
   }
 }

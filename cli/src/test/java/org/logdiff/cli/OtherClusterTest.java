@@ -51,9 +51,9 @@ class OtherClusterTest {
 
   private static String description(String topic, String id, String replicas) {
     return """
-        Topic: %1$s\t%2$s\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: cleanup.policy=compact
-        \tTopic: %1$s\tPartition: 0\tLeader: 1\tReplicas: %3$s\tIsr: %3$s
-        """
+    Topic: %1$s\t%2$s\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: cleanup.policy=compact
+    \tTopic: %1$s\tPartition: 0\tLeader: 1\tReplicas: %3$s\tIsr: %3$s
+    """
         .formatted(topic, id.isEmpty() ? "" : "TopicId: " + id, replicas);
   }
 
@@ -80,13 +80,12 @@ class OtherClusterTest {
     Path file = file(description("foo", OTHER_ID, "1,3,4"));
     Stream<String> words =
         Stream.of(line.split(" "))
-            .map(
-                word ->
-                    switch (word) {
-                      case "ALL" -> BROKEN.directory().toString();
-                      case "NEW" -> folder.resolve("new").toString();
-                      default -> word.replace("ONE", BROKEN.broker("kafka2").toString());
-                    });
+            .map(word ->
+                switch (word) {
+                  case "ALL" -> BROKEN.directory().toString();
+                  case "NEW" -> folder.resolve("new").toString();
+                  default -> word.replace("ONE", BROKEN.broker("kafka2").toString());
+                });
 
     assertHas(
         run(2, Stream.concat(words, Stream.of("--config", file)).toArray()),

@@ -50,9 +50,8 @@ class PastedCommandsTest {
       // The files that a command writes must not land in the checkout.
       String[] arguments =
           Stream.of(split(each))
-              .map(
-                  word ->
-                      word.matches("[\\w-]+\\.(jsonl|sh)") ? folder.resolve(word).toString() : word)
+              .map(word ->
+                  word.matches("[\\w-]+\\.(jsonl|sh)") ? folder.resolve(word).toString() : word)
               .toArray(String[]::new);
       assertNotEquals(2, Program.run(pasted.console, arguments), () -> each + pasted.err());
       assertFalse(pasted.out().isEmpty(), each);
@@ -168,9 +167,8 @@ class PastedCommandsTest {
     run(
         TestConsole.pipe(),
         Stream.of(split(variables + saving))
-            .map(
-                word ->
-                    word.matches("[\\w-]+\\.(jsonl|sh)") ? files.resolve(word).toString() : word)
+            .map(word ->
+                word.matches("[\\w-]+\\.(jsonl|sh)") ? files.resolve(word).toString() : word)
             .toArray(String[]::new));
     return Files.readString(files.resolve("disputed-values.jsonl"));
   }

@@ -35,13 +35,12 @@ class ProcessFilesIT {
       Path folder = Path.of(arguments[0]);
       Files.writeString(TemporaryFiles.directory(folder).resolve("segment"), "a record's value");
       OutputFile.at(folder.resolve("records").toString())
-          .write(
-              out -> {
-                out.write("a record's value");
-                out.flush();
-                System.out.println();
-                System.in.readAllBytes();
-              });
+          .write(out -> {
+            out.write("a record's value");
+            out.flush();
+            System.out.println();
+            System.in.readAllBytes();
+          });
     }
   }
 

@@ -193,20 +193,17 @@ class RedactionLawTest {
   /** The names keep their order, and their coordinators for up to three partitions. */
   private static Names meaningless(Names awkward, Random random) {
     Map<String, String> stored = new TreeMap<>(awkward.stored);
-    stored.replaceAll(
-        (old, name) ->
-            Stream.generate(
-                    () ->
-                        name.charAt(0)
-                            + random
-                                .ints(name.length() - 1, 'u', 'z' + 1)
-                                .mapToObj(Character::toString)
-                                .collect(Collectors.joining()))
-                .filter(
-                    each ->
-                        InternalTopic.partitionFor(each, 6) == InternalTopic.partitionFor(name, 6))
-                .findFirst()
-                .orElseThrow());
+    stored.replaceAll((old, name) ->
+        Stream.generate(() ->
+                name.charAt(0)
+                    + random
+                        .ints(name.length() - 1, 'u', 'z' + 1)
+                        .mapToObj(Character::toString)
+                        .collect(Collectors.joining()))
+            .filter(
+                each -> InternalTopic.partitionFor(each, 6) == InternalTopic.partitionFor(name, 6))
+            .findFirst()
+            .orElseThrow());
     String first = awkward.otherTopic.substring(0, 1);
     return new Names(
         stored,

@@ -335,13 +335,12 @@ class RunningBrokersTest {
     Runnable checkpoint =
         () ->
             Stream.of(1, 2)
-                .forEach(
-                    node ->
-                        cluster
-                            .broker(node)
-                            .resolve(CHECKPOINT)
-                            .toFile()
-                            .setLastModified(System.currentTimeMillis()));
+                .forEach(node ->
+                    cluster
+                        .broker(node)
+                        .resolve(CHECKPOINT)
+                        .toFile()
+                        .setLastModified(System.currentTimeMillis()));
     try {
       checkpoint.run();
       brokers.scheduleWithFixedDelay(checkpoint, 0, 20, TimeUnit.MILLISECONDS);

@@ -124,12 +124,11 @@ class RunningClusterIT {
     assertEquals(2, fetch("--topic", "not-there").status);
     Set<String> sent = new TreeSet<>();
     requestCounts()
-        .forEach(
-            (name, count) -> {
-              if (count > before.getOrDefault(name, 0L) && !OF_NODES.contains(name)) {
-                sent.add(name);
-              }
-            });
+        .forEach((name, count) -> {
+          if (count > before.getOrDefault(name, 0L) && !OF_NODES.contains(name)) {
+            sent.add(name);
+          }
+        });
     assertTrue(
         sent.containsAll(Set.of("Metadata", "ListOffsets", "DescribeProducers")), sent::toString);
     Stream.of(AllowedRequest.values())

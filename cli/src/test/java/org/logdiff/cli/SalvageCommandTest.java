@@ -244,11 +244,10 @@ class SalvageCommandTest {
     for (Path file : written(replica)) {
       MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(file)))
           .batches()
-          .forEach(
-              batch -> {
-                batch.ensureValid();
-                epochs.add(batch.partitionLeaderEpoch());
-              });
+          .forEach(batch -> {
+            batch.ensureValid();
+            epochs.add(batch.partitionLeaderEpoch());
+          });
     }
     return epochs;
   }

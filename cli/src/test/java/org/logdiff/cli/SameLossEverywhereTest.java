@@ -52,10 +52,9 @@ class SameLossEverywhereTest {
     for (PartitionReport partition : compared(sample)) {
       partition.findings().stream()
           .filter(each -> each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
-          .forEach(
-              each ->
-                  expected.add(
-                      partition.partition() + " " + each.kind().id() + " " + each.producerId()));
+          .forEach(each ->
+              expected.add(
+                  partition.partition() + " " + each.kind().id() + " " + each.producerId()));
       for (Finding finding : markers(partition)) {
         expected.add(
             partition.partition() + " " + finding.kind().id() + " " + finding.producerId());
@@ -106,16 +105,15 @@ class SameLossEverywhereTest {
                 Stream.ofNullable(finding.detail().loss().keys())
                     .flatMap(each -> each.examples().stream()));
         if (finding.severity() == Severity.ERROR) {
-          keys.forEach(
-              key ->
-                  assertHas(
-                      run(
-                          "key",
-                          KeyArgument.of(key.bytes()),
-                          path(sample),
-                          "-p",
-                          partition.partition()),
-                      FindingCertainty.summaryOf(finding)));
+          keys.forEach(key ->
+              assertHas(
+                  run(
+                      "key",
+                      KeyArgument.of(key.bytes()),
+                      path(sample),
+                      "-p",
+                      partition.partition()),
+                  FindingCertainty.summaryOf(finding)));
         }
       }
     }

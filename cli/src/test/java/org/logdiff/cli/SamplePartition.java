@@ -57,10 +57,8 @@ record SamplePartition(Sample sample, JsonNode truth, String name) {
             .findFirst()
             .map(each -> each.get("transaction"));
     return truthOf("transactions")
-        .filter(
-            each ->
-                each.get("firstOffset").asLong() <= offset
-                    && offset <= each.get("lastOffset").asLong())
+        .filter(each ->
+            each.get("firstOffset").asLong() <= offset && offset <= each.get("lastOffset").asLong())
         .filter(each -> writer.stream().allMatch(each.get("name")::equals))
         .findFirst();
   }

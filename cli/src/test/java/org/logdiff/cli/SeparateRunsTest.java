@@ -124,13 +124,12 @@ class SeparateRunsTest {
     CyclicBarrier bothMounted = new CyclicBarrier(2);
     List<Callable<Verdict>> runs = new ArrayList<>();
     for (Sample sample : List.of(BROKEN, HEALTHY)) {
-      runs.add(
-          () -> {
-            EvidenceView view = new EvidenceView();
-            view.mount(root, new Folder(root, sample.directory()));
-            bothMounted.await(5, TimeUnit.MINUTES);
-            return Comparison.run(view, request, Progress.NONE).verdict();
-          });
+      runs.add(() -> {
+        EvidenceView view = new EvidenceView();
+        view.mount(root, new Folder(root, sample.directory()));
+        bothMounted.await(5, TimeUnit.MINUTES);
+        return Comparison.run(view, request, Progress.NONE).verdict();
+      });
     }
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try {

@@ -93,15 +93,14 @@ class SkippedMarkersTest {
             "table-0", "ABORT at offset 5 hides the committed records at offsets 2-3");
     for (String command : List.of("compare", "check", "txns")) {
       for (List<Path> brokers : List.of(SAMPLE.brokers(), SAMPLE.brokers().subList(0, 1))) {
-        effects.forEach(
-            (partition, effect) -> {
-              String text = text(command, brokers, "-p", partition);
-              assertSays(text, effect, "(KAFKA-20734), because the partition had no leader from");
-              assertFalse(
-                  text.matches(
-                      ".*(late-transactional|hanging-transaction|Rebuild |cannot have missed).*"),
-                  text);
-            });
+        effects.forEach((partition, effect) -> {
+          String text = text(command, brokers, "-p", partition);
+          assertSays(text, effect, "(KAFKA-20734), because the partition had no leader from");
+          assertFalse(
+              text.matches(
+                  ".*(late-transactional|hanging-transaction|Rebuild |cannot have missed).*"),
+              text);
+        });
       }
     }
     assertSays(

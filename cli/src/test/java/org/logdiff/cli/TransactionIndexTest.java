@@ -55,12 +55,11 @@ class TransactionIndexTest {
   void aSlimCopyShowsItToo() {
     Stream<Path> copies =
         sample.brokers().stream()
-            .map(
-                logDir -> {
-                  Path copy = folder.resolve("slim-" + logDir.getFileName() + ".tar.zst");
-                  run("collect", logDir, "-p", "foo-0", "--out", copy);
-                  return copy;
-                });
+            .map(logDir -> {
+              Path copy = folder.resolve("slim-" + logDir.getFileName() + ".tar.zst");
+              run("collect", logDir, "-p", "foo-0", "--out", copy);
+              return copy;
+            });
     run(Stream.concat(copies, Stream.of("-p", "foo-0")).toArray()).assertIs(1, FINDING);
   }
 

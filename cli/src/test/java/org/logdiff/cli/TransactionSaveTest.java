@@ -68,12 +68,10 @@ class TransactionSaveTest extends SaveFixture {
         assertEquals(own, offsets(name + ".jsonl"));
         assertEquals(
             own.stream()
-                .flatMap(
-                    at ->
-                        committed.headSet(at, false).descendingSet().stream()
-                            .filter(
-                                earlier -> keys[earlier].equals(keys[at]) && !own.contains(earlier))
-                            .limit(1))
+                .flatMap(at ->
+                    committed.headSet(at, false).descendingSet().stream()
+                        .filter(earlier -> keys[earlier].equals(keys[at]) && !own.contains(earlier))
+                        .limit(1))
                 .distinct()
                 .sorted()
                 .toList(),

@@ -47,11 +47,10 @@ record TrueLoss(SamplePartition partition, JsonNode finding) {
 
   List<String> keys() {
     return transaction()
-        .map(
-            own ->
-                partition
-                    .truthOf("produced")
-                    .filter(each -> own.get("name").equals(each.get("transaction"))))
+        .map(own ->
+            partition
+                .truthOf("produced")
+                .filter(each -> own.get("name").equals(each.get("transaction"))))
         .orElseGet(() -> Stream.of(finding))
         .map(each -> each.get("key").asText())
         .toList();
@@ -63,11 +62,10 @@ record TrueLoss(SamplePartition partition, JsonNode finding) {
     long untilMs = Instant.parse(period.get("until").asText()).toEpochMilli();
     return partition
         .truthOf("produced")
-        .allMatch(
-            each ->
-                each.get("offset").asLong() <= offset()
-                    ? each.get("timestampMs").asLong() <= untilMs
-                    : fromMs <= each.get("timestampMs").asLong());
+        .allMatch(each ->
+            each.get("offset").asLong() <= offset()
+                ? each.get("timestampMs").asLong() <= untilMs
+                : fromMs <= each.get("timestampMs").asLong());
   }
 
   /** The only one of a document's losses that has this type, broker and offset. */
@@ -75,12 +73,11 @@ record TrueLoss(SamplePartition partition, JsonNode finding) {
     List<JsonNode> all = losses.toList();
     List<JsonNode> own =
         all.stream()
-            .filter(
-                each ->
-                    each.get("type").asText().equals(type())
-                        && each.get("brokerId").asInt() == broker()
-                        && each.at("/offsets/0").asLong() <= offset()
-                        && offset() <= each.at("/offsets/1").asLong())
+            .filter(each ->
+                each.get("type").asText().equals(type())
+                    && each.get("brokerId").asInt() == broker()
+                    && each.at("/offsets/0").asLong() <= offset()
+                    && offset() <= each.at("/offsets/1").asLong())
             .toList();
     assertEquals(1, own.size(), () -> finding + " in " + all);
     return own.get(0);

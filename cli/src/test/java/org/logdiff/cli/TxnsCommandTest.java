@@ -114,20 +114,16 @@ class TxnsCommandTest {
                 Progress.NONE::advanced);
         assertEquals(
             listed.standstill().stream()
-                .map(
-                    each ->
-                        List.of(
-                            listed.replica().orElseThrow().lastStableOffset(),
-                            each.records(),
-                            listed.totals().orElseThrow().open()))
+                .map(each ->
+                    List.of(
+                        listed.replica().orElseThrow().lastStableOffset(),
+                        each.records(),
+                        listed.totals().orElseThrow().open()))
                 .toList(),
             survey.blocked().stream()
-                .map(
-                    each ->
-                        List.of(
-                            each.lastStableOffset(),
-                            each.waitingRecords(),
-                            (long) each.open().size()))
+                .map(each ->
+                    List.of(
+                        each.lastStableOffset(), each.waitingRecords(), (long) each.open().size()))
                 .toList(),
             replica.toString());
         blocked += survey.blocked().size();

@@ -256,11 +256,10 @@ class UnreadableFileLawTest {
       String[] words =
           Stream.of(command.split(" ", -1))
               .map(word -> word.replace("OUT", output.toString()))
-              .map(
-                  word ->
-                      word.equals("@..")
-                          ? cluster.getParent().toString()
-                          : word.replace("@", cluster + "/"))
+              .map(word ->
+                  word.equals("@..")
+                      ? cluster.getParent().toString()
+                      : word.replace("@", cluster + "/"))
               .toArray(String[]::new);
       return new Run(Program.run(test.console, words), test.out(), test.err());
     }

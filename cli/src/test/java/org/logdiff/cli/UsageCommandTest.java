@@ -353,13 +353,12 @@ class UsageCommandTest {
             "log dir",
             "samples/captured/healthy/kafka1 -t nothing",
             "has no directory of")
-        .forEach(
-            (arguments, complaint) -> {
-              TestConsole test = TestConsole.pipe();
-              assertEquals(
-                  2, Program.run(test.console, ("usage " + arguments).split(" ", -1)), arguments);
-              assertTrue(test.err().contains(complaint), test.err());
-            });
+        .forEach((arguments, complaint) -> {
+          TestConsole test = TestConsole.pipe();
+          assertEquals(
+              2, Program.run(test.console, ("usage " + arguments).split(" ", -1)), arguments);
+          assertTrue(test.err().contains(complaint), test.err());
+        });
   }
 
   private static List<Path> files(Path directory) throws IOException {

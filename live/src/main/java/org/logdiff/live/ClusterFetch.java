@@ -174,9 +174,8 @@ public final class ClusterFetch implements AutoCloseable {
               + Figures.bytes(estimate.scratchBytes())
               + estimate
                   .largest()
-                  .map(
-                      each ->
-                          " (" + each.name() + " needs " + Figures.bytes(all.neededFor(each)) + ")")
+                  .map(each ->
+                      " (" + each.name() + " needs " + Figures.bytes(all.neededFor(each)) + ")")
                   .orElse("")
               + ", and "
               + scratch.limit()
@@ -263,11 +262,10 @@ public final class ClusterFetch implements AutoCloseable {
   /** The selected partitions, but for those that have turned out to be gone or forbidden. */
   public Set<TopicPartition> available() {
     return selected.keySet().stream()
-        .filter(
-            each ->
-                asked.containsKey(each)
-                    || !(forbiddenTopics.contains(each.topic())
-                        || goneTopics.containsKey(each.topic())))
+        .filter(each ->
+            asked.containsKey(each)
+                || !(forbiddenTopics.contains(each.topic())
+                    || goneTopics.containsKey(each.topic())))
         .collect(Collectors.toSet());
   }
 
@@ -408,9 +406,8 @@ public final class ClusterFetch implements AutoCloseable {
     for (boolean isState : List.of(true, false)) {
       Parallel.forEach(
           partitions.stream()
-              .filter(
-                  each ->
-                      each.name().topic().equals(CoordinatorTopics.TRANSACTION_STATE) == isState)
+              .filter(each ->
+                  each.name().topic().equals(CoordinatorTopics.TRANSACTION_STATE) == isState)
               .toList(),
           PARTITIONS_AT_ONCE,
           partition -> {
@@ -443,11 +440,10 @@ public final class ClusterFetch implements AutoCloseable {
             partition,
             new ReplicaCopies.Request(
                 plan.replicas(), window, Long.MAX_VALUE, isCounted, allowedBytes))
-        .ifPresent(
-            result -> {
-              asked.put(name, result);
-              inWork.add(name);
-            });
+        .ifPresent(result -> {
+          asked.put(name, result);
+          inWork.add(name);
+        });
     if (forbiddenTopics.contains(name.topic())) {
       omissions.mayNotRead(name.topic());
     }
@@ -541,23 +537,21 @@ public final class ClusterFetch implements AutoCloseable {
   private String whyNothing() {
     List<String> reasons = new ArrayList<>();
     omissions.notes().stream()
-        .filter(
-            note ->
-                note.leavesVerdictOpen()
-                    || plan.selection().takesAll()
-                    || goneTopics.containsKey(note.what()))
+        .filter(note ->
+            note.leavesVerdictOpen()
+                || plan.selection().takesAll()
+                || goneTopics.containsKey(note.what()))
         .forEach(note -> reasons.add(note.what() + ": " + note.why()));
     Map<String, List<String>> partitionsByReason = new TreeMap<>();
-    asked.forEach(
-        (partition, result) -> {
-          if (!result.described().unread().isEmpty()) {
-            partitionsByReason
-                .computeIfAbsent(
-                    FetchManifest.Partition.inWords(result.described().unread()),
-                    any -> new ArrayList<>())
-                .add(partition.toString());
-          }
-        });
+    asked.forEach((partition, result) -> {
+      if (!result.described().unread().isEmpty()) {
+        partitionsByReason
+            .computeIfAbsent(
+                FetchManifest.Partition.inWords(result.described().unread()),
+                any -> new ArrayList<>())
+            .add(partition.toString());
+      }
+    });
     partitionsByReason.entrySet().stream()
         .limit(Omissions.MOST_NAMES)
         .forEach(each -> reasons.add(Omissions.names(each.getValue()) + ": " + each.getKey()));
@@ -582,14 +576,12 @@ public final class ClusterFetch implements AutoCloseable {
         topicsByNode.computeIfAbsent(node, any -> new TreeSet<>()).add(partition.topic());
       }
     }
-    topicsByNode.forEach(
-        (node, topics) ->
-            settingsOn(node, topics)
-                .forEach(
-                    (topic, own) ->
-                        settings
-                            .computeIfAbsent(node, any -> new HashMap<>())
-                            .put(topic, distinctSettings.computeIfAbsent(own, same -> same))));
+    topicsByNode.forEach((node, topics) ->
+        settingsOn(node, topics)
+            .forEach((topic, own) ->
+                settings
+                    .computeIfAbsent(node, any -> new HashMap<>())
+                    .put(topic, distinctSettings.computeIfAbsent(own, same -> same))));
     omissions.withoutSettings(
         topicsByNode.values().stream()
             .flatMap(Set::stream)

@@ -89,10 +89,9 @@ public final class ClusterObserver implements AutoCloseable {
     Map<Boolean, List<Observation.Partition>> bySelection =
         described.values().stream()
             .sorted(Comparator.comparing(Brokers.Partition::name))
-            .map(
-                each ->
-                    Observation.Partition.of(
-                        each, highWatermarks.getOrDefault(each.name(), ObservedPeriod.UNKNOWN)))
+            .map(each ->
+                Observation.Partition.of(
+                    each, highWatermarks.getOrDefault(each.name(), ObservedPeriod.UNKNOWN)))
             .collect(Collectors.partitioningBy(each -> isSelected.test(each.name())));
     return new Observation(
         first.id(),

@@ -84,16 +84,15 @@ public final class Confirmation {
       news = confirmation.newsIn(last);
     }
     Map<TopicPartition, String> unconfirmed = new TreeMap<>();
-    news.forEach(
-        (partition, findings) -> {
-          if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
-            unconfirmed.put(
-                partition,
-                "served copies that differed from the other replicas in another way in each of "
-                    + MOST_READS
-                    + " reads; pause compaction of the topic, wait until no replica is catching up, and try again");
-          }
-        });
+    news.forEach((partition, findings) -> {
+      if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
+        unconfirmed.put(
+            partition,
+            "served copies that differed from the other replicas in another way in each of "
+                + MOST_READS
+                + " reads; pause compaction of the topic, wait until no replica is catching up, and try again");
+      }
+    });
     if (!unconfirmed.isEmpty()) {
       fetch.discard(unconfirmed);
     }

@@ -36,11 +36,10 @@ public record FollowerTransactions(
   public Outlook addedTo(Outlook outlook, TopicPartition partition) {
     boolean hasEndedElsewhere =
         stuck.stream()
-            .anyMatch(
-                each ->
-                    each.partition().equals(partition)
-                        && each.producerId() == outlook.data().producerId()
-                        && each.firstOffset() == outlook.data().firstOffset());
+            .anyMatch(each ->
+                each.partition().equals(partition)
+                    && each.producerId() == outlook.data().producerId()
+                    && each.firstOffset() == outlook.data().firstOffset());
     return hasEndedElsewhere ? outlook.withMarkerElsewhere() : outlook;
   }
 

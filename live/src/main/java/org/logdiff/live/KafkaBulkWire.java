@@ -65,9 +65,8 @@ final class KafkaBulkWire implements BulkQuestions {
   @Override
   public Set<String> unknownTopics(int node, Map<String, String> idsByName) throws Refusal {
     Map<Uuid, String> namesById = new HashMap<>();
-    idsByName.forEach(
-        (name, id) ->
-            Optional.ofNullable(id).ifPresent(any -> namesById.put(Uuid.fromString(id), name)));
+    idsByName.forEach((name, id) ->
+        Optional.ofNullable(id).ifPresent(any -> namesById.put(Uuid.fromString(id), name)));
     Set<String> unknown = new HashSet<>();
     Set<String> byName = new HashSet<>(idsByName.keySet());
     try {
@@ -156,12 +155,11 @@ final class KafkaBulkWire implements BulkQuestions {
     for (List<TopicPartition> some : inParts(partitions)) {
       List<ListOffsetsRequestData.ListOffsetsTopic> topics = new ArrayList<>();
       byTopic(some)
-          .forEach(
-              (topic, numbers) ->
-                  topics.add(
-                      new ListOffsetsRequestData.ListOffsetsTopic()
-                          .setName(topic)
-                          .setPartitions(numbers.stream().map(KafkaBulkWire::latest).toList())));
+          .forEach((topic, numbers) ->
+              topics.add(
+                  new ListOffsetsRequestData.ListOffsetsTopic()
+                      .setName(topic)
+                      .setPartitions(numbers.stream().map(KafkaBulkWire::latest).toList())));
       ListOffsetsResponseData response =
           (ListOffsetsResponseData)
               wire.send(
@@ -196,14 +194,13 @@ final class KafkaBulkWire implements BulkQuestions {
     for (List<TopicPartition> some : inParts(partitions)) {
       DescribeProducersRequestData request = new DescribeProducersRequestData();
       byTopic(some)
-          .forEach(
-              (topic, numbers) ->
-                  request
-                      .topics()
-                      .add(
-                          new DescribeProducersRequestData.TopicRequest()
-                              .setName(topic)
-                              .setPartitionIndexes(numbers)));
+          .forEach((topic, numbers) ->
+              request
+                  .topics()
+                  .add(
+                      new DescribeProducersRequestData.TopicRequest()
+                          .setName(topic)
+                          .setPartitionIndexes(numbers)));
       DescribeProducersResponseData response =
           (DescribeProducersResponseData)
               wire.send(

@@ -326,11 +326,10 @@ final class KafkaWire implements Brokers {
           startMs,
           Refusal.Kind.LOGIN_REFUSED,
           LoginProblems.ofBroker(config, e)
-              .orElseGet(
-                  () ->
-                      "could not be authenticated with: "
-                          + explain(e, secrets)
-                          + invalidCertificate()));
+              .orElseGet(() ->
+                  "could not be authenticated with: "
+                      + explain(e, secrets)
+                      + invalidCertificate()));
     } catch (IOException e) {
       boolean hasTimedOut = System.currentTimeMillis() - startMs >= timeoutMs;
       // FileRecords.writeTo fails for a segment that was cut under the broker (Kafka 3.9.1). The
@@ -600,14 +599,13 @@ final class KafkaWire implements Brokers {
             Collectors.groupingBy(
                 TopicPartition::topic,
                 Collectors.mapping(TopicPartition::partition, Collectors.toList())))
-        .forEach(
-            (topic, numbers) ->
-                request
-                    .topics()
-                    .add(
-                        new DescribeLogDirsRequestData.DescribableLogDirTopic()
-                            .setTopic(topic)
-                            .setPartitions(numbers)));
+        .forEach((topic, numbers) ->
+            request
+                .topics()
+                .add(
+                    new DescribeLogDirsRequestData.DescribableLogDirTopic()
+                        .setTopic(topic)
+                        .setPartitions(numbers)));
     DescribeLogDirsResponseData response =
         (DescribeLogDirsResponseData)
             send(
@@ -630,11 +628,9 @@ final class KafkaWire implements Brokers {
         topic.partitions().stream()
             .filter(each -> !each.isFutureKey() && each.partitionSize() >= 0)
             .filter(each -> TopicPartition.isLegalTopic(topic.name()))
-            .forEach(
-                each ->
-                    sizes.put(
-                        new TopicPartition(topic.name(), each.partitionIndex()),
-                        each.partitionSize()));
+            .forEach(each ->
+                sizes.put(
+                    new TopicPartition(topic.name(), each.partitionIndex()), each.partitionSize()));
       }
     }
     return sizes;
@@ -644,14 +640,13 @@ final class KafkaWire implements Brokers {
   public Map<String, Integer> features() throws Refusal {
     ApiVersionsResponseData response =
         (ApiVersionsResponseData)
-            askAny(
-                peer ->
-                    send(
-                        peer,
-                        ApiKeys.API_VERSIONS,
-                        0,
-                        4,
-                        v -> new ApiVersionsRequest.Builder().build(v)));
+            askAny(peer ->
+                send(
+                    peer,
+                    ApiKeys.API_VERSIONS,
+                    0,
+                    4,
+                    v -> new ApiVersionsRequest.Builder().build(v)));
     Map<String, Integer> levels = new TreeMap<>();
     response
         .finalizedFeatures()
@@ -940,27 +935,25 @@ final class KafkaWire implements Brokers {
   @Override
   public synchronized MetadataRecords fetchMetadata(String clusterId, long offset, int lastEpoch)
       throws Refusal {
-    return askAny(
-        peer -> {
-          FetchResponseData.PartitionData answer =
-              fetchMetadata(peer, clusterId, offset, lastEpoch);
-          if (answer.currentLeader().leaderEpoch() > controllerEpoch) {
-            controllerEpoch = answer.currentLeader().leaderEpoch();
-            answer = fetchMetadata(peer, clusterId, offset, lastEpoch);
-          }
-          check(answer.errorCode());
-          if (answer.divergingEpoch().epoch() >= 0) {
-            throw new Refusal(Refusal.Kind.LOG_CHANGED, "has truncated the log meanwhile");
-          }
-          return new MetadataRecords(
-              answer.currentLeader().leaderId(),
-              bytesOf(answer.records()),
-              answer.logStartOffset(),
-              answer.highWatermark(),
-              Optional.of(answer.snapshotId())
-                  .filter(id -> id.endOffset() >= 0)
-                  .map(id -> new EpochEnd(id.epoch(), id.endOffset())));
-        });
+    return askAny(peer -> {
+      FetchResponseData.PartitionData answer = fetchMetadata(peer, clusterId, offset, lastEpoch);
+      if (answer.currentLeader().leaderEpoch() > controllerEpoch) {
+        controllerEpoch = answer.currentLeader().leaderEpoch();
+        answer = fetchMetadata(peer, clusterId, offset, lastEpoch);
+      }
+      check(answer.errorCode());
+      if (answer.divergingEpoch().epoch() >= 0) {
+        throw new Refusal(Refusal.Kind.LOG_CHANGED, "has truncated the log meanwhile");
+      }
+      return new MetadataRecords(
+          answer.currentLeader().leaderId(),
+          bytesOf(answer.records()),
+          answer.logStartOffset(),
+          answer.highWatermark(),
+          Optional.of(answer.snapshotId())
+              .filter(id -> id.endOffset() >= 0)
+              .map(id -> new EpochEnd(id.epoch(), id.endOffset())));
+    });
   }
 
   private FetchResponseData.PartitionData fetchMetadata(

@@ -26,12 +26,11 @@ final class ListedIdentities implements ReplicaIdentities {
   @Override
   public List<Held> of(String topic) {
     return byTopic.getOrDefault(topic, List.of()).stream()
-        .map(
-            each ->
-                new Held(
-                    each.name().partition(),
-                    Optional.empty(),
-                    () -> Optional.ofNullable(each.topicId())))
+        .map(each ->
+            new Held(
+                each.name().partition(),
+                Optional.empty(),
+                () -> Optional.ofNullable(each.topicId())))
         .toList();
   }
 }

@@ -58,11 +58,10 @@ final class LoginProblems {
     return MODULES_BY_PACKAGE.entrySet().stream()
         .filter(each -> dotted.contains(each.getKey()) && !hasModule.test(each.getValue()))
         .findAny()
-        .map(
-            each ->
-                "this Java runtime lacks the module "
-                    + each.getValue()
-                    + ", so use logdiff's archive without Java, with a complete Java 25 or later")
+        .map(each ->
+            "this Java runtime lacks the module "
+                + each.getValue()
+                + ", so use logdiff's archive without Java, with a complete Java 25 or later")
         .orElse("give the jars of a login plug-in with --class-path");
   }
 

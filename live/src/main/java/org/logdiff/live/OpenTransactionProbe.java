@@ -132,11 +132,10 @@ final class OpenTransactionProbe {
         left,
         (each, node) ->
             each.endedOn().stream()
-                .anyMatch(
-                    other ->
-                        isAbove(
-                            lastEnds.of(node, each.partition()),
-                            endsWithMarker.of(other, each.partition()) - 1)),
+                .anyMatch(other ->
+                    isAbove(
+                        lastEnds.of(node, each.partition()),
+                        endsWithMarker.of(other, each.partition()) - 1)),
         (each, node) -> true);
   }
 
@@ -156,15 +155,14 @@ final class OpenTransactionProbe {
       BiPredicate<Transaction, Integer> isOpen,
       BiPredicate<Transaction, Integer> hasEnded) {
     return transactions.stream()
-        .map(
-            each ->
-                new Transaction(
-                    each.partition(),
-                    each.producerId(),
-                    each.firstOffset(),
-                    each.lastTimestampMs(),
-                    each.openOn().stream().filter(node -> isOpen.test(each, node)).toList(),
-                    each.endedOn().stream().filter(node -> hasEnded.test(each, node)).toList()))
+        .map(each ->
+            new Transaction(
+                each.partition(),
+                each.producerId(),
+                each.firstOffset(),
+                each.lastTimestampMs(),
+                each.openOn().stream().filter(node -> isOpen.test(each, node)).toList(),
+                each.endedOn().stream().filter(node -> hasEnded.test(each, node)).toList()))
         .filter(each -> !each.openOn().isEmpty() && !each.endedOn().isEmpty())
         .toList();
   }

@@ -151,12 +151,11 @@ final class PartitionFetch {
     onEach(
         List.copyOf(copies.keySet()),
         node -> copies.get(node).finish(partition, earlier.of(listed, partition)));
-    refusals.forEach(
-        (node, refusal) -> {
-          if (refusal.kind() == Refusal.Kind.NOT_SERVED && partition.replicas().contains(node)) {
-            notServing.add(node);
-          }
-        });
+    refusals.forEach((node, refusal) -> {
+      if (refusal.kind() == Refusal.Kind.NOT_SERVED && partition.replicas().contains(node)) {
+        notServing.add(node);
+      }
+    });
     return Optional.of(result());
   }
 
@@ -198,11 +197,10 @@ final class PartitionFetch {
   private boolean describe() throws Refusal {
     boolean mayHaveChanged =
         refusals.entrySet().stream()
-            .anyMatch(
-                each ->
-                    each.getValue().kind() == Refusal.Kind.LOG_CHANGED
-                        || (each.getValue().kind() == Refusal.Kind.NOT_SERVED
-                            && !notServing.contains(each.getKey())));
+            .anyMatch(each ->
+                each.getValue().kind() == Refusal.Kind.LOG_CHANGED
+                    || (each.getValue().kind() == Refusal.Kind.NOT_SERVED
+                        && !notServing.contains(each.getKey())));
     description = mayHaveChanged ? descriptions.current(name) : descriptions.recent(name);
     partition = description.partition().orElse(null);
     return partition != null;
@@ -211,12 +209,11 @@ final class PartitionFetch {
   private boolean isWorthAnother(Brokers.Partition before) {
     return wantedNodes().stream()
         .filter(node -> !copies.containsKey(node))
-        .anyMatch(
-            node ->
-                !refusals.containsKey(node)
-                    || refusals.get(node).kind() == Refusal.Kind.LOG_CHANGED
-                    || (refusals.get(node).kind() == Refusal.Kind.NOT_SERVED
-                        && !(notServing.contains(node) && before.equals(partition))));
+        .anyMatch(node ->
+            !refusals.containsKey(node)
+                || refusals.get(node).kind() == Refusal.Kind.LOG_CHANGED
+                || (refusals.get(node).kind() == Refusal.Kind.NOT_SERVED
+                    && !(notServing.contains(node) && before.equals(partition))));
   }
 
   /** One broker's refusal costs only its own replica. */

@@ -69,10 +69,8 @@ final class PartitionLister {
         selection.takesAll() ? settingsOnAny(topicsOf(named)) : Map.of();
     List<Brokers.Partition> selected =
         named.stream()
-            .filter(
-                each ->
-                    mayBeCompacted(settings.get(each.name().topic()))
-                        || isInsistedOn.test(each.name()))
+            .filter(each ->
+                mayBeCompacted(settings.get(each.name().topic())) || isInsistedOn.test(each.name()))
             .toList();
     List<Brokers.Partition> coordinators =
         sorted()
@@ -262,9 +260,8 @@ final class PartitionLister {
         if (!own.isEmpty()) {
           brokers
               .sizes(node, own)
-              .forEach(
-                  (name, bytes) ->
-                      sizes.computeIfAbsent(name, any -> new TreeMap<>()).put(node, bytes));
+              .forEach((name, bytes) ->
+                  sizes.computeIfAbsent(name, any -> new TreeMap<>()).put(node, bytes));
         }
       } catch (Refusal e) {
         if (e.kind() == Refusal.Kind.NOT_AUTHORIZED) {

@@ -62,11 +62,9 @@ final class RebuiltTransactionIndex {
       entries.add(
           new AbortedTxn(TransactionIndex.VERSION, producerId, first, offset, lastStableOffset));
     }
-    ended.forEach(
-        start ->
-            entries.add(
-                new AbortedTxn(
-                    TransactionIndex.VERSION, producerId, start, offset, lastStableOffset)));
+    ended.forEach(start ->
+        entries.add(
+            new AbortedTxn(TransactionIndex.VERSION, producerId, start, offset, lastStableOffset)));
     ended.clear();
     reported.computeIfPresent(producerId, (id, left) -> left.isEmpty() ? null : left);
     return entries;

@@ -224,11 +224,10 @@ final class ReplicaFetch {
             // Newer records of an open transaction may have been deleted, or be of a leader that no
             // broker has described yet.
             earlier
-                .map(
-                    each ->
-                        each.offset() >= logStartOffset && lastEpoch <= now.leaderEpoch()
-                            ? each
-                            : each.outdated())
+                .map(each ->
+                    each.offset() >= logStartOffset && lastEpoch <= now.leaderEpoch()
+                        ? each
+                        : each.outdated())
                 .orElse(null),
             endOffsetAtStart);
     if (partition.topicId() != null) {

@@ -23,20 +23,19 @@ final class Secrets {
    */
   Secrets(Map<String, ?> settings) {
     Set<String> secrets = new HashSet<>();
-    settings.forEach(
-        (name, value) -> {
-          if (SECRET_NAME.matcher(name).matches()) {
-            secrets.add(value.toString().strip());
-            Matcher option = JAAS_OPTION.matcher(value.toString());
-            while (option.find()) {
-              for (int group = 2; group <= option.groupCount(); group++) {
-                if (option.group(group) != null && SECRET_NAME.matcher(option.group(1)).matches()) {
-                  secrets.add(option.group(group));
-                }
-              }
+    settings.forEach((name, value) -> {
+      if (SECRET_NAME.matcher(name).matches()) {
+        secrets.add(value.toString().strip());
+        Matcher option = JAAS_OPTION.matcher(value.toString());
+        while (option.find()) {
+          for (int group = 2; group <= option.groupCount(); group++) {
+            if (option.group(group) != null && SECRET_NAME.matcher(option.group(1)).matches()) {
+              secrets.add(option.group(group));
             }
           }
-        });
+        }
+      }
+    });
     secrets.remove("");
     longestFirst =
         secrets.stream().sorted(Comparator.comparingInt(String::length).reversed()).toList();

@@ -65,11 +65,10 @@ public final class StreamedComparison<R> {
         Optional<PartitionReport> own = Optional.ofNullable(reports.get(partition.toString()));
         fetch
             .described(partition)
-            .ifPresent(
-                described ->
-                    compared.add(
-                        new FetchSchedule.Compared(
-                            partition, described, own, fetch.replicasOf(partition))));
+            .ifPresent(described ->
+                compared.add(
+                    new FetchSchedule.Compared(
+                        partition, described, own, fetch.replicasOf(partition))));
         if (own.filter(isKept).isPresent()) {
           stream.keep(partition);
         }

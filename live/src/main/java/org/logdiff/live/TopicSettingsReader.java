@@ -150,11 +150,10 @@ final class TopicSettingsReader {
     Map<String, String> lags = new TreeMap<>();
     for (String name : LAGS) {
       Optional.ofNullable(own.get(name))
-          .flatMap(
-              value ->
-                  CompactionPause.isPause(name, value)
-                      ? CompactionPause.earlier(name, value)
-                      : Optional.of(value))
+          .flatMap(value ->
+              CompactionPause.isPause(name, value)
+                  ? CompactionPause.earlier(name, value)
+                  : Optional.of(value))
           .ifPresent(value -> lags.put(name, value));
     }
     List<Map<String, String>> onBrokers = new ArrayList<>();

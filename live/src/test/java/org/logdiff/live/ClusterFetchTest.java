@@ -466,10 +466,9 @@ class ClusterFetchTest {
     brokers.addresses.remove(9);
     List<PartitionReport> blocked =
         firstRead(new PartitionSelection(partitions, List.of())).partitions().stream()
-            .filter(
-                each ->
-                    each.replicas().stream()
-                        .allMatch(replica -> replica.lastStableOffset() < replica.logEndOffset()))
+            .filter(each ->
+                each.replicas().stream()
+                    .allMatch(replica -> replica.lastStableOffset() < replica.logEndOffset()))
             .toList();
     assertTrue(blocked.toString().contains("__transaction_state-0 is offline"));
     assertEquals(
@@ -605,11 +604,10 @@ class ClusterFetchTest {
               1,
               0,
               () ->
-                  own.forEach(
-                      each -> {
-                        each.leaderEpoch = 99;
-                        each.write("k", "1");
-                      }));
+                  own.forEach(each -> {
+                    each.leaderEpoch = 99;
+                    each.write("k", "1");
+                  }));
       case "newer record" -> {
         own.forEach(each -> each.highWatermark = 3);
         when(1, 0, () -> own.forEach(each -> each.highWatermark = 4));
@@ -711,17 +709,13 @@ class ClusterFetchTest {
   /** The nodes with an error. */
   private static Set<Integer> blamed(ComparisonReport report) {
     return report.partitions().stream()
-        .flatMap(
-            partition ->
-                partition.replicas().stream()
-                    .filter(
-                        replica ->
-                            partition.findings().stream()
-                                .anyMatch(
-                                    f ->
-                                        f.severity() == Severity.ERROR
-                                            && replica.name().equals(f.replica())))
-                    .map(replica -> replica.nodeId()))
+        .flatMap(partition ->
+            partition.replicas().stream()
+                .filter(replica ->
+                    partition.findings().stream()
+                        .anyMatch(f ->
+                            f.severity() == Severity.ERROR && replica.name().equals(f.replica())))
+                .map(replica -> replica.nodeId()))
         .collect(Collectors.toSet());
   }
 }

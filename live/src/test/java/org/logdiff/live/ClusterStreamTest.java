@@ -144,11 +144,10 @@ class ClusterStreamTest {
         new ClusterStream(EvidenceView.shared(), newFetch(), schedule, onDemand, partitionsInPart);
     return new StreamedComparison<>(
             stream, Comparison.inParts(EvidenceView.shared().newRun(), request, Progress.NONE))
-        .run(
-            report -> {
-              mostBytesOnDisk.accumulateAndGet(bytesOnDisk(), Math::max);
-              return false;
-            })
+        .run(report -> {
+          mostBytesOnDisk.accumulateAndGet(bytesOnDisk(), Math::max);
+          return false;
+        })
         .report();
   }
 
@@ -217,13 +216,12 @@ class ClusterStreamTest {
     return Samples.all().stream()
         .filter(
             sample -> sample.brokers().size() > 1 && !sample.name().matches(".*(-tail|unclean).*"))
-        .filter(
-            sample ->
-                Boolean.getBoolean("logdiff.thorough")
-                    || sample
-                        .name()
-                        .matches(
-                            "lost-abort-marker-read-tv2-killed|lost-group-offsets|lost-in-streams-changelog"));
+        .filter(sample ->
+            Boolean.getBoolean("logdiff.thorough")
+                || sample
+                    .name()
+                    .matches(
+                        "lost-abort-marker-read-tv2-killed|lost-group-offsets|lost-in-streams-changelog"));
   }
 
   @ParameterizedTest
@@ -403,10 +401,8 @@ class ClusterStreamTest {
     ComparisonReport whole = whole();
     PartitionReport split =
         whole.partitions().stream()
-            .filter(
-                each ->
-                    each.findings().stream()
-                        .anyMatch(f -> f.kind() == FindingKind.SPLIT_TRANSACTION))
+            .filter(each ->
+                each.findings().stream().anyMatch(f -> f.kind() == FindingKind.SPLIT_TRANSACTION))
             .findFirst()
             .orElseThrow();
     schedule =
@@ -476,13 +472,8 @@ class ClusterStreamTest {
 
   private static List<String> risks(RiskReport report) {
     return report.partitions().stream()
-        .map(
-            each ->
-                report.atMs()
-                    + each.partition()
-                    + each.answer()
-                    + each.atRisk()
-                    + each.errors().size())
+        .map(each ->
+            report.atMs() + each.partition() + each.answer() + each.atRisk() + each.errors().size())
         .toList();
   }
 
@@ -605,10 +596,8 @@ class ClusterStreamTest {
     assertEquals(Verdict.UNDETERMINED, report.verdict());
     assertTrue(
         report.notExamined().stream()
-            .anyMatch(
-                each ->
-                    each.leavesVerdictOpen()
-                        && each.what().equals("__transaction_state as evidence")));
+            .anyMatch(each ->
+                each.leavesVerdictOpen() && each.what().equals("__transaction_state as evidence")));
   }
 
   @Test

@@ -101,26 +101,24 @@ class ModelBrokers implements Brokers {
   @Override
   public Cluster describeAll() {
     List<Partition> partitions = new ArrayList<>();
-    replicas.forEach(
-        (name, own) -> {
-          long most = own.values().stream().mapToLong(r -> r.highWatermark).max().orElse(0);
-          List<Integer> isr =
-              own.entrySet().stream()
-                  .filter(
-                      e -> addresses.containsKey(e.getKey()) && e.getValue().highWatermark == most)
-                  .map(Map.Entry::getKey)
-                  .toList();
-          partitions.add(
-              new Partition(
-                  name,
-                  topicIds.get(name.topic()),
-                  isr.isEmpty() ? -1 : isr.get(0),
-                  own.values().stream()
-                      .flatMap(each -> each.epochs.keySet().stream())
-                      .reduce(0, Math::max),
-                  List.copyOf(own.keySet()),
-                  isr));
-        });
+    replicas.forEach((name, own) -> {
+      long most = own.values().stream().mapToLong(r -> r.highWatermark).max().orElse(0);
+      List<Integer> isr =
+          own.entrySet().stream()
+              .filter(e -> addresses.containsKey(e.getKey()) && e.getValue().highWatermark == most)
+              .map(Map.Entry::getKey)
+              .toList();
+      partitions.add(
+          new Partition(
+              name,
+              topicIds.get(name.topic()),
+              isr.isEmpty() ? -1 : isr.get(0),
+              own.values().stream()
+                  .flatMap(each -> each.epochs.keySet().stream())
+                  .reduce(0, Math::max),
+              List.copyOf(own.keySet()),
+              isr));
+    });
     return new Cluster(clusterId, Map.copyOf(addresses), partitions);
   }
 
@@ -140,11 +138,9 @@ class ModelBrokers implements Brokers {
       throw new Refusal(Refusal.Kind.NOT_AUTHORIZED, "answered CLUSTER_AUTHORIZATION_FAILED");
     }
     Map<TopicPartition, Long> sizes = new TreeMap<>();
-    partitions.forEach(
-        each ->
-            sizes.put(
-                each,
-                replicas.get(each).get(node).sizeBytes() + extraListedBytes.applyAsLong(each)));
+    partitions.forEach(each ->
+        sizes.put(
+            each, replicas.get(each).get(node).sizeBytes() + extraListedBytes.applyAsLong(each)));
     return sizes;
   }
 

@@ -59,16 +59,15 @@ final class ModelReplica {
     }
     inherited
         .producers()
-        .forEach(
-            open ->
-                replica.producers.add(
-                    new FetchedReplica.Producer(
-                        open.producerId(),
-                        open.epoch(),
-                        open.lastSequence(),
-                        open.timestamp(),
-                        open.coordinatorEpoch(),
-                        open.currentTxnFirstOffset())));
+        .forEach(open ->
+            replica.producers.add(
+                new FetchedReplica.Producer(
+                    open.producerId(),
+                    open.epoch(),
+                    open.lastSequence(),
+                    open.timestamp(),
+                    open.coordinatorEpoch(),
+                    open.currentTxnFirstOffset())));
     disk.leaderEpochs().entries().forEach(e -> replica.epochs.put(e.epoch(), e.startOffset()));
     replica.aborted.addAll(disk.abortedEntries());
     replica.logStartOffset = disk.logStartOffset();

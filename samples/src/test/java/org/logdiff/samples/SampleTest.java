@@ -43,12 +43,11 @@ class SampleTest {
     Map<String, String> found = new TreeMap<>();
     DirectoryFingerprint.of(sample.directory())
         .entries()
-        .forEach(
-            (name, entry) -> {
-              if (entry.sizeInBytes() >= 0 && !name.equals("MANIFEST.json")) {
-                found.put(name, entry.sizeInBytes() + " " + entry.sha256());
-              }
-            });
+        .forEach((name, entry) -> {
+          if (entry.sizeInBytes() >= 0 && !name.equals("MANIFEST.json")) {
+            found.put(name, entry.sizeInBytes() + " " + entry.sha256());
+          }
+        });
     assertEquals(stated, found);
   }
 

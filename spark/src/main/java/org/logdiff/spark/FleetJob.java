@@ -185,10 +185,9 @@ public final class FleetJob implements Callable<Integer> {
         .option("mode", "FAILFAST")
         .json(
             plan.bundles().stream()
-                .map(
-                    bundle ->
-                        (tasks.out() + "/" + FleetResults.rowsOf(bundle.cluster()))
-                            .replaceAll("[\\[\\]{}*?\\\\]", "\\\\$0"))
+                .map(bundle ->
+                    (tasks.out() + "/" + FleetResults.rowsOf(bundle.cluster()))
+                        .replaceAll("[\\[\\]{}*?\\\\]", "\\\\$0"))
                 .distinct()
                 .toArray(String[]::new))
         .write()

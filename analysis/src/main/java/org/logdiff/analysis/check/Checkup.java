@@ -152,15 +152,11 @@ public final class Checkup {
     List<BrokersTogether> together = byCluster(targets.brokers());
     List<BrokerJob> jobs =
         targets.brokers().stream()
-            .map(
-                broker ->
-                    jobOf(
-                        broker,
-                        logDirsBeside(broker, targets.brokers()),
-                        together.stream()
-                            .filter(each -> each.has(broker))
-                            .findFirst()
-                            .orElseThrow()))
+            .map(broker ->
+                jobOf(
+                    broker,
+                    logDirsBeside(broker, targets.brokers()),
+                    together.stream().filter(each -> each.has(broker)).findFirst().orElseThrow()))
             .toList();
     WorkThreads.workOff(
         jobs.stream().flatMap(job -> job.replicas().stream()).toList(),
@@ -220,16 +216,15 @@ public final class Checkup {
         .filter(each -> each.kind() == FindingKind.HIGH_WATERMARK_BEYOND_LOG_END)
         .filter(any -> checked.placement().mayLeadAsItIs(checked.replica().nodeId()))
         .findFirst()
-        .map(
-            each ->
-                new NotExamined(
-                    each.replica(),
-                    "the missing end of " + Shown.partition(checked.partition()),
-                    (each.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)
-                            ? "unless the broker was running, "
-                            : "")
-                        + "it is lost if this replica is elected. Run logdiff start before any broker starts",
-                    true));
+        .map(each ->
+            new NotExamined(
+                each.replica(),
+                "the missing end of " + Shown.partition(checked.partition()),
+                (each.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN)
+                        ? "unless the broker was running, "
+                        : "")
+                    + "it is lost if this replica is elected. Run logdiff start before any broker starts",
+                true));
   }
 
   /** Brokers of several clusters, and several copies of one broker, may be checked at once. */
@@ -239,18 +234,17 @@ public final class Checkup {
             .collect(
                 Collectors.groupingBy(this::clusterIdOf, LinkedHashMap::new, Collectors.toList()));
     List<BrokersTogether> found = new ArrayList<>();
-    byCluster.forEach(
-        (id, cluster) -> {
-          boolean areApart =
-              id.isEmpty()
-                  || cluster.stream().map(Checkup::nodeIdOf).distinct().count() < cluster.size();
-          for (List<CheckTargets.Broker> group :
-              areApart ? cluster.stream().map(List::of).toList() : List.of(cluster)) {
-            found.add(
-                new BrokersTogether(
-                    view, request, names, group, group.stream().map(this::metadataOf).toList()));
-          }
-        });
+    byCluster.forEach((id, cluster) -> {
+      boolean areApart =
+          id.isEmpty()
+              || cluster.stream().map(Checkup::nodeIdOf).distinct().count() < cluster.size();
+      for (List<CheckTargets.Broker> group :
+          areApart ? cluster.stream().map(List::of).toList() : List.of(cluster)) {
+        found.add(
+            new BrokersTogether(
+                view, request, names, group, group.stream().map(this::metadataOf).toList()));
+      }
+    });
     return found;
   }
 
@@ -258,11 +252,8 @@ public final class Checkup {
   private static Optional<Integer> nodeIdOf(CheckTargets.Broker broker) {
     return broker
         .nodeId()
-        .or(
-            () ->
-                broker.whole().stream()
-                    .findFirst()
-                    .flatMap(each -> LogDir.readQuietly(each).nodeId()));
+        .or(() ->
+            broker.whole().stream().findFirst().flatMap(each -> LogDir.readQuietly(each).nodeId()));
   }
 
   private ClusterMetadataLog metadataOf(CheckTargets.Broker broker) {
@@ -364,9 +355,8 @@ public final class Checkup {
         Optional.of(accountOf(view, broker, metadata, request).beside(others));
     List<ReplicaJob> replicas =
         broker.targets().stream()
-            .map(
-                target ->
-                    new ReplicaJob(view, target, request, coordinator, metadata, account, progress))
+            .map(target ->
+                new ReplicaJob(view, target, request, coordinator, metadata, account, progress))
             .toList();
     cluster.add(replicas);
     return new BrokerJob(broker, metadata, coordinator, replicas);
@@ -374,9 +364,8 @@ public final class Checkup {
 
   private List<Path> logDirsBeside(CheckTargets.Broker own, List<CheckTargets.Broker> all) {
     return all.stream()
-        .filter(
-            other ->
-                !other.nodeId().equals(own.nodeId()) && clusterIdOf(other).equals(clusterIdOf(own)))
+        .filter(other ->
+            !other.nodeId().equals(own.nodeId()) && clusterIdOf(other).equals(clusterIdOf(own)))
         .flatMap(other -> other.paths().stream())
         .toList();
   }
@@ -448,13 +437,10 @@ public final class Checkup {
                         .beside(others))
                 .stream()
                 .filter(hazard -> hazard.cause() != Hazard.Cause.UNEXPLAINED_STRAY)
-                .filter(
-                    hazard ->
-                        hazard.cause() != Hazard.Cause.META_PROPERTIES
-                            || !logDir.hasMetaProperties())
-                .filter(
-                    hazard ->
-                        !hazard.concernsPendingDeletion() || logDir.stoppedCleanly().orElse(false))
+                .filter(hazard ->
+                    hazard.cause() != Hazard.Cause.META_PROPERTIES || !logDir.hasMetaProperties())
+                .filter(hazard ->
+                    !hazard.concernsPendingDeletion() || logDir.stoppedCleanly().orElse(false))
                 .toList();
   }
 

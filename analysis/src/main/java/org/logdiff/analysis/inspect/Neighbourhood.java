@@ -155,11 +155,10 @@ public record Neighbourhood(
         cells.stream().flatMap(cell -> cell.entry().stream()).filter(LogEntry::isRecord).toList();
     boolean isSame =
         records.stream()
-            .allMatch(
-                entry ->
-                    ((Item.LogRecord) entry.item())
-                        .record()
-                        .equals(((Item.LogRecord) records.get(0).item()).record()));
+            .allMatch(entry ->
+                ((Item.LogRecord) entry.item())
+                    .record()
+                    .equals(((Item.LogRecord) records.get(0).item()).record()));
     return new Row(first, last, cells, isSame);
   }
 
@@ -215,10 +214,9 @@ public record Neighbourhood(
 
     private Optional<LogEntry> before(Item item) {
       return entries.stream()
-          .filter(
-              entry ->
-                  compare(entry.file(), item.file()) < 0
-                      || entry.file().equals(item.file()) && entry.position() < position(item))
+          .filter(entry ->
+              compare(entry.file(), item.file()) < 0
+                  || entry.file().equals(item.file()) && entry.position() < position(item))
           .reduce((a, b) -> b);
     }
 
@@ -253,17 +251,16 @@ public record Neighbourhood(
 
     private boolean isHidden(long offset) {
       return damage.stream()
-          .anyMatch(
-              item -> {
-                long low = before(item).map(LogEntry::lastOffset).orElse(Long.MIN_VALUE);
-                long high =
-                    entries.stream()
-                        .mapToLong(LogEntry::offset)
-                        .filter(o -> o > low)
-                        .min()
-                        .orElse(Long.MAX_VALUE);
-                return low < offset && offset < high;
-              });
+          .anyMatch(item -> {
+            long low = before(item).map(LogEntry::lastOffset).orElse(Long.MIN_VALUE);
+            long high =
+                entries.stream()
+                    .mapToLong(LogEntry::offset)
+                    .filter(o -> o > low)
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+            return low < offset && offset < high;
+          });
     }
   }
 }

@@ -36,16 +36,13 @@ final class PartitionNotes {
           .computeIfAbsent(index.name().offset().getAsLong(), o -> new ArrayList<>())
           .add(index);
     }
-    byOffset.forEach(
-        (offset, indexes) ->
-            notes.add(
-                "the .log file of the segment at offset "
-                    + offset
-                    + " is missing: there "
-                    + (indexes.size() == 1 ? "is only its " : "are only its ")
-                    + indexes.stream()
-                        .map(PartitionNotes::ending)
-                        .collect(Collectors.joining(", "))));
+    byOffset.forEach((offset, indexes) ->
+        notes.add(
+            "the .log file of the segment at offset "
+                + offset
+                + " is missing: there "
+                + (indexes.size() == 1 ? "is only its " : "are only its ")
+                + indexes.stream().map(PartitionNotes::ending).collect(Collectors.joining(", "))));
   }
 
   private static String ending(LogFile file) {

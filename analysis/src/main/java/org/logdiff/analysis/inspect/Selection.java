@@ -68,20 +68,18 @@ public record Selection(
 
   /** The same with another pattern for values, and other further conditions. */
   Selection searching(Optional<Pattern> pattern, List<RecordFilter> conditions) {
-    return changed(
-        copy -> {
-          copy.grep = pattern;
-          copy.filters = conditions;
-        });
+    return changed(copy -> {
+      copy.grep = pattern;
+      copy.filters = conditions;
+    });
   }
 
   /** The same from one offset to another, both inclusive. */
   public Selection between(long first, long last) {
-    return changed(
-        copy -> {
-          copy.firstOffset = first;
-          copy.lastOffset = last;
-        });
+    return changed(copy -> {
+      copy.firstOffset = first;
+      copy.lastOffset = last;
+    });
   }
 
   public Selection ofKey(Optional<KeyFilter> wanted) {
@@ -106,14 +104,13 @@ public record Selection(
 
   /** The same without a limit or further conditions, in ascending order and from every batch. */
   public Selection exhaustive() {
-    return changed(
-        copy -> {
-          copy.limit = Long.MAX_VALUE;
-          copy.fromEnd = false;
-          copy.isDescending = false;
-          copy.isExhaustive = true;
-          copy.filters = List.of();
-        });
+    return changed(copy -> {
+      copy.limit = Long.MAX_VALUE;
+      copy.fromEnd = false;
+      copy.isDescending = false;
+      copy.isExhaustive = true;
+      copy.filters = List.of();
+    });
   }
 
   boolean hasTimes() {

@@ -212,11 +212,10 @@ final class SmallFileInspection {
     }
     index
         .unrecognised()
-        .forEach(
-            entry ->
-                entries.add(
-                    new Item.UnrecognisedTransaction(
-                        file, entry.position(), entry.version(), entry.bytes())));
+        .forEach(entry ->
+            entries.add(
+                new Item.UnrecognisedTransaction(
+                    file, entry.position(), entry.version(), entry.bytes())));
   }
 
   private boolean isOfProducer(long producerId) {
@@ -266,10 +265,9 @@ final class SmallFileInspection {
   private void checkpoints(OffsetCheckpoint checkpoint) {
     checkpoint
         .offsets()
-        .forEach(
-            (partition, offset) ->
-                entries.add(
-                    new Item.Checkpoint(file, partition.topic(), partition.partition(), offset)));
+        .forEach((partition, offset) ->
+            entries.add(
+                new Item.Checkpoint(file, partition.topic(), partition.partition(), offset)));
   }
 
   private void marker(CleanShutdownMarker marker) {

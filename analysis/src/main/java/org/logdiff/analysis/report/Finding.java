@@ -101,10 +101,8 @@ public record Finding(
     Finding changed = toBuilder().causes(others).build();
     boolean isOneOfSeveral =
         changed.readings().stream()
-            .anyMatch(
-                each ->
-                    each.kind() != kind
-                        || (each.replica() != null && !each.replica().equals(replica)));
+            .anyMatch(each ->
+                each.kind() != kind || (each.replica() != null && !each.replica().equals(replica)));
     return isOneOfSeveral ? changed.inferredFrom(assumptions) : changed;
   }
 

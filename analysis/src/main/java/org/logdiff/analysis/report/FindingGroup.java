@@ -105,11 +105,9 @@ public record FindingGroup(List<Finding> findings) {
             .toList();
     LongSummaryStatistics span =
         times.stream()
-            .flatMapToLong(
-                entry ->
-                    LongStream.of(
-                        entry.fromMs(),
-                        Objects.requireNonNullElse(entry.untilMs(), entry.fromMs())))
+            .flatMapToLong(entry ->
+                LongStream.of(
+                    entry.fromMs(), Objects.requireNonNullElse(entry.untilMs(), entry.fromMs())))
             .summaryStatistics();
     return times.size() < findings.size()
         ? ""

@@ -67,23 +67,21 @@ public record PartitionReport(
    */
   public PartitionReport with(
       List<ReplicaEvidence> collected, List<Finding> otherFindings, PartitionOutline drawn) {
-    return changed(
-        copy -> {
-          copy.findings = otherFindings;
-          copy.evidence = collected;
-          copy.outline = drawn;
-        });
+    return changed(copy -> {
+      copy.findings = otherFindings;
+      copy.evidence = collected;
+      copy.outline = drawn;
+    });
   }
 
   /** The same with other findings, and the verdict that they give. */
   public PartitionReport judgedBy(List<Finding> others, List<NotExamined> further) {
     List<NotExamined> notes = Stream.concat(notExamined.stream(), further.stream()).toList();
-    return changed(
-        copy -> {
-          copy.verdict = VerdictRule.of(others, notes);
-          copy.findings = others.stream().sorted(ORDER).toList();
-          copy.notExamined = notes;
-        });
+    return changed(copy -> {
+      copy.verdict = VerdictRule.of(others, notes);
+      copy.findings = others.stream().sorted(ORDER).toList();
+      copy.notExamined = notes;
+    });
   }
 
   /** The same without findings that are known and dealt with, and the verdict that remains. */
@@ -93,15 +91,14 @@ public record PartitionReport(
         findings.stream().filter(f -> !knownFingerprints.contains(f.fingerprint())).toList();
     return others.size() == findings.size()
         ? this
-        : changed(
-            copy -> {
-              copy.verdict = VerdictRule.of(others, notExamined);
-              copy.findings = others;
-              copy.findingsKnown =
-                  Math.toIntExact(
-                      findingsKnown + FurtherKeys.count(findings) - FurtherKeys.count(others));
-              copy.background = withKnown(knownFingerprints, others);
-            });
+        : changed(copy -> {
+          copy.verdict = VerdictRule.of(others, notExamined);
+          copy.findings = others;
+          copy.findingsKnown =
+              Math.toIntExact(
+                  findingsKnown + FurtherKeys.count(findings) - FurtherKeys.count(others));
+          copy.background = withKnown(knownFingerprints, others);
+        });
   }
 
   /** When no error or warning is left, the keys that differ are dealt with too. */

@@ -51,19 +51,18 @@ public record PartitionTimeline(List<Moment> moments) {
     Stream.ofNullable(partition.background().readers())
         .flatMap(List::stream)
         .filter(reader -> reader.standing() == GroupStanding.Standing.HAS_READ)
-        .forEach(
-            reader ->
-                moments.add(
-                    new Moment(
-                        new TimelineEntry(
-                            Confidence.INFERRED,
-                            "group "
-                                + Shown.group(reader.group())
-                                + " had read from "
-                                + reader.replica(),
-                            null,
-                            reader.atMs()),
-                        List.of())));
+        .forEach(reader ->
+            moments.add(
+                new Moment(
+                    new TimelineEntry(
+                        Confidence.INFERRED,
+                        "group "
+                            + Shown.group(reader.group())
+                            + " had read from "
+                            + reader.replica(),
+                        null,
+                        reader.atMs()),
+                    List.of())));
     moments.sort(Comparator.comparingLong(moment -> moment.entry().fromMs()));
     return new PartitionTimeline(moments);
   }

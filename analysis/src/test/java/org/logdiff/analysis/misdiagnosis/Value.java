@@ -9,10 +9,9 @@ import org.logdiff.format.batch.Record;
 public record Value(String partition, long offset, String key, String text) {
   static Stream<Value> of(String partition, Record record) {
     return record.key().stream()
-        .flatMap(
-            key ->
-                record.value().stream()
-                    .map(value -> new Value(partition, record.offset(), text(key), text(value))));
+        .flatMap(key ->
+            record.value().stream()
+                .map(value -> new Value(partition, record.offset(), text(key), text(value))));
   }
 
   private static String text(Bytes bytes) {

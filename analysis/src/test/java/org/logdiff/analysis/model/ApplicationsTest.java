@@ -17,9 +17,8 @@ class ApplicationsTest {
 
   private static List<String> coordinatorNotes(String text) {
     return history(text).witness().coordinatorNotes().get(1).stream()
-        .map(
-            note ->
-                note.state() + " " + note.producerEpoch() + " v" + note.clientTransactionVersion())
+        .map(note ->
+            note.state() + " " + note.producerEpoch() + " v" + note.clientTransactionVersion())
         .toList();
   }
 

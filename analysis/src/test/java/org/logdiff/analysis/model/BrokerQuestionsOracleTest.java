@@ -239,10 +239,8 @@ class BrokerQuestionsOracleTest {
         for (RecordBatch batch : fetched) {
           assertTrue(
               batches.stream()
-                  .anyMatch(
-                      b ->
-                          b.baseOffset() == batch.baseOffset()
-                              && b.lastOffset() == batch.lastOffset()),
+                  .anyMatch(b ->
+                      b.baseOffset() == batch.baseOffset() && b.lastOffset() == batch.lastOffset()),
               batch::toString);
           batch.ensureValid();
         }

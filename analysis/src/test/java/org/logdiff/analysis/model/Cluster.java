@@ -76,13 +76,12 @@ final class Cluster {
   /** The replicas in the ISR have every record at once. */
   private Map<Integer, LogEnd> logEnds() {
     Map<Integer, LogEnd> ends = new TreeMap<>();
-    replicas.forEach(
-        (nodeId, replica) ->
-            ends.put(
-                nodeId,
-                new LogEnd(
-                    replica.logEndOffset(),
-                    Math.min(replica.logEndOffset(), replica.partsAt().orElse(Long.MAX_VALUE)))));
+    replicas.forEach((nodeId, replica) ->
+        ends.put(
+            nodeId,
+            new LogEnd(
+                replica.logEndOffset(),
+                Math.min(replica.logEndOffset(), replica.partsAt().orElse(Long.MAX_VALUE)))));
     return ends;
   }
 
@@ -589,12 +588,11 @@ final class Cluster {
         .filter(producer -> producer.producerId == producerId)
         .filter(producer -> producer.kind != ProducerKind.PLAIN)
         .forEach(ModelProducer::bumpEpoch);
-    producers.forEach(
-        (name, producer) -> {
-          if (producer.producerId == producerId && producer.isTransactional()) {
-            coordinator.init(name, producer, nowMs);
-          }
-        });
+    producers.forEach((name, producer) -> {
+      if (producer.producerId == producerId && producer.isTransactional()) {
+        coordinator.init(name, producer, nowMs);
+      }
+    });
   }
 
   private void rebuild(ModelReplica replica, ModelReplica source, boolean isDiskNew) {
@@ -724,11 +722,9 @@ final class Cluster {
     Map<Integer, List<CoordinatorNote>> copies = new TreeMap<>();
     if (brokers.isPresent() && !isCoordinatorLogHidden && history.topic().equals(TOPIC)) {
       List<CoordinatorNote> all = coordinator.notes();
-      replicas.forEach(
-          (nodeId, replica) ->
-              copies.put(
-                  nodeId,
-                  replica.isOnline() ? all : coordinatorNotesLeft.getOrDefault(nodeId, all)));
+      replicas.forEach((nodeId, replica) ->
+          copies.put(
+              nodeId, replica.isOnline() ? all : coordinatorNotesLeft.getOrDefault(nodeId, all)));
     }
     Map<Integer, Set<Long>> received = new TreeMap<>();
     replicas.forEach(
@@ -748,19 +744,18 @@ final class Cluster {
   /** What lies on the disks now, and what is true of it. */
   Aftermath aftermath() {
     List<ModelTransaction> all = new ArrayList<>(transactions);
-    producers.forEach(
-        (name, producer) -> {
-          if (!producer.openBatches().isEmpty()) {
-            all.add(
-                new ModelTransaction(
-                    name,
-                    producer.producerId,
-                    producer.openBatches().get(0).header().producerEpoch(),
-                    producer.openBatches(),
-                    OptionalLong.empty(),
-                    Optional.empty()));
-          }
-        });
+    producers.forEach((name, producer) -> {
+      if (!producer.openBatches().isEmpty()) {
+        all.add(
+            new ModelTransaction(
+                name,
+                producer.producerId,
+                producer.openBatches().get(0).header().producerEpoch(),
+                producer.openBatches(),
+                OptionalLong.empty(),
+                Optional.empty()));
+      }
+    });
     Set<Integer> parted =
         replicas().stream()
             .filter(replica -> replica.partsAt().isPresent())

@@ -244,10 +244,9 @@ public final class HistoryGenerator {
         result.get().segments().stream().flatMap(segment -> segment.batches.stream()).toList();
     return cluster.replicas().stream()
         .filter(replica -> !replica.isOnline())
-        .allMatch(
-            replica ->
-                needed(cluster.replica(nodeId).batches(), replica.logEndOffset())
-                    .equals(needed(after, replica.logEndOffset())));
+        .allMatch(replica ->
+            needed(cluster.replica(nodeId).batches(), replica.logEndOffset())
+                .equals(needed(after, replica.logEndOffset())));
   }
 
   /** Offsets of the tombstones and full markers from an offset on. */

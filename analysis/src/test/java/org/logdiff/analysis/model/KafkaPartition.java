@@ -174,9 +174,8 @@ public abstract class KafkaPartition {
       } else {
         append(
             producer,
-            Stream.generate(
-                    () ->
-                        new Written(random.nextInt(keys), hasTombstones && random.nextInt(8) == 0))
+            Stream.generate(() ->
+                    new Written(random.nextInt(keys), hasTombstones && random.nextInt(8) == 0))
                 .limit(random.nextInt(1, 4))
                 .toList());
       }

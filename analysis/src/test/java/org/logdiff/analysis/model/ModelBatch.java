@@ -104,13 +104,12 @@ public final class ModelBatch {
   ModelBatch withKeys(UnaryOperator<String> rename) {
     List<ModelRecord> renamed =
         records.stream()
-            .map(
-                r ->
-                    new ModelRecord(
-                        r.offset(),
-                        r.timestampMs(),
-                        r.key() == null ? null : rename.apply(r.key()),
-                        r.value()))
+            .map(r ->
+                new ModelRecord(
+                    r.offset(),
+                    r.timestampMs(),
+                    r.key() == null ? null : rename.apply(r.key()),
+                    r.value()))
             .toList();
     return new ModelBatch(header, renamed, marker);
   }

@@ -41,20 +41,18 @@ public record ModelReading(ReplicaState replica) implements LogReading {
   private boolean isAborted(ModelBatch batch) {
     return replica.segments().stream()
         .flatMap(segment -> segment.abortedTransactions().stream())
-        .anyMatch(
-            aborted ->
-                aborted.producerId() == batch.producerId()
-                    && aborted.firstOffset() <= batch.baseOffset()
-                    && batch.lastOffset() < aborted.lastOffset());
+        .anyMatch(aborted ->
+            aborted.producerId() == batch.producerId()
+                && aborted.firstOffset() <= batch.baseOffset()
+                && batch.lastOffset() < aborted.lastOffset());
   }
 
   private boolean hasEndAfter(ModelBatch batch) {
     return replica.batches().stream()
-        .anyMatch(
-            end ->
-                end.marker().isPresent()
-                    && end.producerId() == batch.producerId()
-                    && end.baseOffset() > batch.lastOffset());
+        .anyMatch(end ->
+            end.marker().isPresent()
+                && end.producerId() == batch.producerId()
+                && end.baseOffset() > batch.lastOffset());
   }
 
   private static String name(ModelRecord record) {

@@ -241,10 +241,8 @@ final class ModelReplica {
     long last = snapshots.isEmpty() ? -1 : snapshots.lastKey();
     snapshots
         .keySet()
-        .removeIf(
-            offset ->
-                offset != last
-                    && segments.stream().noneMatch(segment -> segment.baseOffset == offset));
+        .removeIf(offset ->
+            offset != last && segments.stream().noneMatch(segment -> segment.baseOffset == offset));
   }
 
   /** The network is back: nothing was written. */

@@ -70,10 +70,9 @@ final class ProducerStates {
   void expire(long nowMs, long producerIdExpirationMs) {
     entries
         .values()
-        .removeIf(
-            entry ->
-                entry.currentTxnFirstOffset().isEmpty()
-                    && nowMs - entry.lastTimestampMs() >= producerIdExpirationMs);
+        .removeIf(entry ->
+            entry.currentTxnFirstOffset().isEmpty()
+                && nowMs - entry.lastTimestampMs() >= producerIdExpirationMs);
   }
 
   void takeOver(ProducerStates others) {

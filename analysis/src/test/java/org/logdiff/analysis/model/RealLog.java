@@ -301,13 +301,12 @@ final class RealLog implements AutoCloseable {
       indexes.put(
           segment.baseOffset(),
           segment.txnIndex().allAbortedTxns().stream()
-              .map(
-                  aborted ->
-                      new AbortedTransaction(
-                          aborted.producerId(),
-                          aborted.firstOffset(),
-                          aborted.lastOffset(),
-                          aborted.lastStableOffset()))
+              .map(aborted ->
+                  new AbortedTransaction(
+                      aborted.producerId(),
+                      aborted.firstOffset(),
+                      aborted.lastOffset(),
+                      aborted.lastStableOffset()))
               .toList());
     }
     return indexes;

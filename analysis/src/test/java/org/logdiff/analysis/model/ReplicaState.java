@@ -59,10 +59,9 @@ public record ReplicaState(
     TreeMap<Integer, Long> epochs = new TreeMap<>();
     leaderEpochs.forEach((epoch, start) -> epochs.put(epoch, start + offsets));
     TreeMap<Long, List<ProducerEntry>> shiftedSnapshots = new TreeMap<>();
-    snapshots.forEach(
-        (at, entries) ->
-            shiftedSnapshots.put(
-                at + offsets, entries.stream().map(entry -> entry.shifted(offsets)).toList()));
+    snapshots.forEach((at, entries) ->
+        shiftedSnapshots.put(
+            at + offsets, entries.stream().map(entry -> entry.shifted(offsets)).toList()));
     return new ReplicaState(
         nodeId,
         segments.stream().map(segment -> segment.shifted(offsets)).toList(),

@@ -78,11 +78,10 @@ class ReplicaWriterTest {
 
   private static Object unexpired(ReplicaState replica, long nowMs) {
     return replica.snapshots().getOrDefault(replica.logEndOffset(), List.of()).stream()
-        .filter(
-            entry ->
-                entry.currentTxnFirstOffset().isPresent()
-                    || nowMs - entry.lastTimestampMs()
-                        < TopicConfig.standard().producerIdExpirationMs())
+        .filter(entry ->
+            entry.currentTxnFirstOffset().isPresent()
+                || nowMs - entry.lastTimestampMs()
+                    < TopicConfig.standard().producerIdExpirationMs())
         .toList();
   }
 }

@@ -141,13 +141,10 @@ final class TruthFinder {
 
   private boolean hasGap(long from, long to) {
     return LongStream.range(from, to)
-        .anyMatch(
-            offset ->
-                replicas.stream()
-                    .noneMatch(
-                        replica ->
-                            recordOffsets(replica).contains(offset)
-                                || hasFullMarker(replica, offset)));
+        .anyMatch(offset ->
+            replicas.stream()
+                .noneMatch(replica ->
+                    recordOffsets(replica).contains(offset) || hasFullMarker(replica, offset)));
   }
 
   private Optional<Loss> lostTombstone(ModelReplica replica, String key) {
@@ -271,11 +268,10 @@ final class TruthFinder {
         .producers()
         .entry(transaction.producerId())
         .map(ProducerEntry::currentTxnFirstOffset)
-        .filter(
-            first ->
-                first.isPresent()
-                    && transaction.batches().stream()
-                        .anyMatch(batch -> batch.baseOffset() == first.getAsLong()))
+        .filter(first ->
+            first.isPresent()
+                && transaction.batches().stream()
+                    .anyMatch(batch -> batch.baseOffset() == first.getAsLong()))
         .orElse(OptionalLong.empty());
   }
 
@@ -326,11 +322,10 @@ final class TruthFinder {
   private boolean isOfAnotherFault(ModelReplica replica, String key, ModelTransaction transaction) {
     return consequencesOn(replica).stream()
         .filter(consequence -> consequence.key().equals(key))
-        .anyMatch(
-            consequence ->
-                transaction.batches().stream()
-                    .flatMap(batch -> batch.records().stream())
-                    .noneMatch(record -> record.offset() == consequence.trueOffset()));
+        .anyMatch(consequence ->
+            transaction.batches().stream()
+                .flatMap(batch -> batch.records().stream())
+                .noneMatch(record -> record.offset() == consequence.trueOffset()));
   }
 
   /** The next full marker of the producer on any replica, if it can be the end of this data. */
@@ -366,11 +361,10 @@ final class TruthFinder {
     // Written past this log's end: who shows the key gone may have removed a tombstone from there.
     boolean isWrittenLater = elsewhere.stream().anyMatch(there -> isPastEnd(replica, there));
     return elsewhere.stream()
-        .allMatch(
-            there ->
-                there.equals(here)
-                    || (isGone(there) && (isGone(here) || isWrittenLater))
-                    || isPastEnd(replica, there));
+        .allMatch(there ->
+            there.equals(here)
+                || (isGone(there) && (isGone(here) || isWrittenLater))
+                || isPastEnd(replica, there));
   }
 
   private static boolean isPastEnd(ModelReplica replica, Optional<Written> written) {
@@ -403,15 +397,14 @@ final class TruthFinder {
     long end = endOffset(transaction);
     boolean commitOfNextEpoch =
         replicas.stream()
-            .anyMatch(
-                replica ->
-                    hasBatch(
-                        replica,
-                        end,
-                        batch ->
-                            batch.marker().isPresent()
-                                && batch.marker().get().outcome() == Outcome.COMMIT
-                                && batch.header().producerEpoch() > transaction.producerEpoch()));
+            .anyMatch(replica ->
+                hasBatch(
+                    replica,
+                    end,
+                    batch ->
+                        batch.marker().isPresent()
+                            && batch.marker().get().outcome() == Outcome.COMMIT
+                            && batch.header().producerEpoch() > transaction.producerEpoch()));
     if (commitOfNextEpoch) {
       return true;
     }

@@ -91,10 +91,9 @@ public record Witnessed(
   public boolean hadToFetch(Away away, long offset) {
     List<LogEnd> ends =
         IntStream.range(0, controllerNotes.size())
-            .filter(
-                i ->
-                    away.fromMs() <= controllerNotes.get(i).atMs()
-                        && controllerNotes.get(i).atMs() <= untilMs(away))
+            .filter(i ->
+                away.fromMs() <= controllerNotes.get(i).atMs()
+                    && controllerNotes.get(i).atMs() <= untilMs(away))
             .mapToObj(i -> logEnds.get(i).getOrDefault(away.nodeId(), new LogEnd(0, 0)))
             .toList();
     return ends.stream().anyMatch(end -> end.highWatermark() <= offset)

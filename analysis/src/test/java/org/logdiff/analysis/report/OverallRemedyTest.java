@@ -58,11 +58,10 @@ class OverallRemedyTest {
 
   private static List<String> titles(PartitionReport partition) {
     return Planned.of(partition).result().plan().steps().stream()
-        .flatMap(
-            step ->
-                Stream.concat(
-                    step.inOrder().stream().map(each -> Remedies.title(each, false)),
-                    step.alternatives().stream().map(each -> Remedies.title(each, true))))
+        .flatMap(step ->
+            Stream.concat(
+                step.inOrder().stream().map(each -> Remedies.title(each, false)),
+                step.alternatives().stream().map(each -> Remedies.title(each, true))))
         .toList();
   }
 

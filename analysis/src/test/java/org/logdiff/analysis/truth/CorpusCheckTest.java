@@ -35,9 +35,8 @@ class CorpusCheckTest {
     Set<String> expected = new TreeSet<>();
     CorpusTruth.read(captured).findings().stream()
         .filter(finding -> finding.kind().endsWith("-marker"))
-        .forEach(
-            finding ->
-                expected.add(finding.replica() + " foo-0 marker of " + finding.producerId()));
+        .forEach(finding ->
+            expected.add(finding.replica() + " foo-0 marker of " + finding.producerId()));
     Set<String> found = new TreeSet<>();
     CheckReport report =
         Checkup.run(

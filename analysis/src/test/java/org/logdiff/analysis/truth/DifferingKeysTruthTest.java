@@ -47,13 +47,12 @@ class DifferingKeysTruthTest {
       List<Map<String, Long>> read = new ArrayList<>();
       partition
           .replicas()
-          .forEach(
-              replica ->
-                  views.stream()
-                      .filter(view -> view.partition().equals(partition.partition()))
-                      .filter(view -> view.broker().equals(replica.name()))
-                      .filter(view -> view.isolation() == IsolationLevel.READ_COMMITTED)
-                      .forEach(view -> read.add(valueOffsets(view))));
+          .forEach(replica ->
+              views.stream()
+                  .filter(view -> view.partition().equals(partition.partition()))
+                  .filter(view -> view.broker().equals(replica.name()))
+                  .filter(view -> view.isolation() == IsolationLevel.READ_COMMITTED)
+                  .forEach(view -> read.add(valueOffsets(view))));
       if (read.size() == partition.replicas().size()) {
         Map<String, List<Long>> listed = new TreeMap<>();
         partition.background().differingKeys().listed().stream()

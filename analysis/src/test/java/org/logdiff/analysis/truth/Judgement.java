@@ -29,11 +29,10 @@ final class Judgement {
         boolean isOfLostMarker =
             finding.kind() == FindingKind.SPLIT_TRANSACTION
                 && partition.findings().stream()
-                    .anyMatch(
-                        loss ->
-                            loss.severity() == Severity.ERROR
-                                && finding.producerId().equals(loss.producerId())
-                                && finding.replica().equals(loss.replica()));
+                    .anyMatch(loss ->
+                        loss.severity() == Severity.ERROR
+                            && finding.producerId().equals(loss.producerId())
+                            && finding.replica().equals(loss.replica()));
         if (met == null && !isOfLostMarker) {
           complaints.add("not in the truth: " + text(partition, finding));
         }
@@ -56,10 +55,9 @@ final class Judgement {
     boolean hasError =
         truth.stream()
             .map(ExpectedFinding::kind)
-            .anyMatch(
-                id ->
-                    Stream.of(FindingKind.values())
-                        .anyMatch(k -> k.id().equals(id) && k.severity() == Severity.ERROR));
+            .anyMatch(id ->
+                Stream.of(FindingKind.values())
+                    .anyMatch(k -> k.id().equals(id) && k.severity() == Severity.ERROR));
     return hasError ? Verdict.INCONSISTENT : Verdict.CONSISTENT;
   }
 

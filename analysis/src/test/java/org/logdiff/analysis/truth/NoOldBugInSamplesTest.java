@@ -26,10 +26,8 @@ class NoOldBugInSamplesTest {
     for (PartitionReport partition : new CapturedCase(sample.directory()).compare().partitions()) {
       partition.findings().stream()
           .flatMap(finding -> finding.reasoning().stream())
-          .forEach(
-              step ->
-                  assertFalse(
-                      step.statement().contains("the evidence also fits"), step::statement));
+          .forEach(step ->
+              assertFalse(step.statement().contains("the evidence also fits"), step::statement));
     }
   }
 }

@@ -210,9 +210,8 @@ class RiskTruthTest {
         Planned.of(risk)
             .text()
             .lines()
-            .anyMatch(
-                line ->
-                    line.matches(".* may remove what it needs from 2026-12-01 21:47:47 UTC on.*")),
+            .anyMatch(line ->
+                line.matches(".* may remove what it needs from 2026-12-01 21:47:47 UTC on.*")),
         Planned.of(risk)::text);
   }
 

@@ -61,11 +61,10 @@ class TimelineTruthTest {
           clause(finding, REMOVABLE).map(removable -> Instant.parse(removable.group(1))),
           finding::summary);
       clause(finding, AWAY)
-          .ifPresent(
-              away ->
-                  assertTrue(
-                      Instant.parse(away.group(2)).isAfter(at),
-                      () -> "written after the return: " + finding.timeline()));
+          .ifPresent(away ->
+              assertTrue(
+                  Instant.parse(away.group(2)).isAfter(at),
+                  () -> "written after the return: " + finding.timeline()));
     }
   }
 

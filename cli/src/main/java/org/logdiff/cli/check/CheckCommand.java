@@ -187,12 +187,11 @@ public final class CheckCommand extends ConsoleCommand {
   /** Nothing may be written beside a file that is examined either. */
   private static List<List<Path>> examined(CheckRequest request) {
     return request.paths().stream()
-        .map(
-            argument ->
-                argument.stream()
-                    .map(Path::toAbsolutePath)
-                    .map(path -> Files.isRegularFile(path) ? path.getParent() : path)
-                    .toList())
+        .map(argument ->
+            argument.stream()
+                .map(Path::toAbsolutePath)
+                .map(path -> Files.isRegularFile(path) ? path.getParent() : path)
+                .toList())
         .toList();
   }
 }

@@ -303,13 +303,12 @@ public final class CleanCommand extends ConsoleCommand {
     Map<String, Bytes> named = new HashMap<>();
     new RecordKeys(console, report.replica().stream().map(each -> each.directory()).toList())
         .at(offsets)
-        .forEach(
-            (offset, bytes) -> {
-              String partition = report.partition().orElseThrow();
-              String name = line.inShort(partition, new KeyEvidence(bytes), List.of());
-              boolean isOfOtherKey = !named.computeIfAbsent(name, any -> bytes).equals(bytes);
-              names.put(offset, isOfOtherKey ? line.of(partition, new KeyEvidence(bytes)) : name);
-            });
+        .forEach((offset, bytes) -> {
+          String partition = report.partition().orElseThrow();
+          String name = line.inShort(partition, new KeyEvidence(bytes), List.of());
+          boolean isOfOtherKey = !named.computeIfAbsent(name, any -> bytes).equals(bytes);
+          names.put(offset, isOfOtherKey ? line.of(partition, new KeyEvidence(bytes)) : name);
+        });
     return names;
   }
 

@@ -93,14 +93,13 @@ record SideBySide(
     }
     found
         .filter(all -> all.size() > most)
-        .ifPresent(
-            all -> {
-              all.remove(all.firstKey());
-              console.advise(
-                  "logdiff: only the latest "
-                      + most
-                      + " matching records are shown; --records and --limit show more");
-            });
+        .ifPresent(all -> {
+          all.remove(all.firstKey());
+          console.advise(
+              "logdiff: only the latest "
+                  + most
+                  + " matching records are shown; --records and --limit show more");
+        });
     TableRequest rows = found.map(Map::keySet).map(asked::only).orElse(asked);
     Map<Long, Bytes> keysByOffset =
         found.isPresent() ? found.get() : rows.offsets().map(records::at).orElse(Map.of());

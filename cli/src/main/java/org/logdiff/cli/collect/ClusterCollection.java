@@ -104,12 +104,11 @@ public final class ClusterCollection {
   }
 
   private void whole(FetchedEvidence evidence, Path place) throws IOException {
-    evidence.showing(
-        () -> {
-          evidence.fetch().run();
-          Confirmation.run(console.view(), evidence.fetch(), comparison());
-          return null;
-        });
+    evidence.showing(() -> {
+      evidence.fetch().run();
+      Confirmation.run(console.view(), evidence.fetch(), comparison());
+      return null;
+    });
     tellOfTieredOffsets(evidence.fetch());
     // A rebuild deletes a replica as soon as this backup is reported.
     DurableFiles.publish(evidence.root(), place, true);
@@ -132,13 +131,12 @@ public final class ClusterCollection {
       ClusterStream stream = evidence.stream(copying);
       evidence.compare(stream, comparison(), partition -> false, EarlyNotices.none());
       stream.describeAllParts();
-      evidence.showing(
-          () -> {
-            for (Path node : evidence.fetch().directories()) {
-              copying.of(node).finish();
-            }
-            return null;
-          });
+      evidence.showing(() -> {
+        for (Path node : evidence.fetch().directories()) {
+          copying.of(node).finish();
+        }
+        return null;
+      });
       DurableFiles.publish(slim, place, true);
     } finally {
       TemporaryFiles.remove(slim);
@@ -213,16 +211,13 @@ public final class ClusterCollection {
     fetch
         .partitions()
         .values()
-        .forEach(
-            partition ->
-                partition
-                    .unread()
-                    .forEach(
-                        (node, why) ->
-                            unread.merge("broker " + node + " " + why, 1, Integer::sum)));
-    unread.forEach(
-        (why, count) ->
-            console.complain(Figures.count(count, "replica") + " not collected: " + why));
+        .forEach(partition ->
+            partition
+                .unread()
+                .forEach(
+                    (node, why) -> unread.merge("broker " + node + " " + why, 1, Integer::sum)));
+    unread.forEach((why, count) ->
+        console.complain(Figures.count(count, "replica") + " not collected: " + why));
     long replicas = fetch.replicasRead();
     console.advise(
         (isWhole ? "Whole copies of " : "Slim copies of ")

@@ -199,13 +199,12 @@ public final class CollectCommand extends ConsoleCommand {
   private void tell() {
     report
         .notes()
-        .forEach(
-            note ->
-                console.advise(
-                    (note.isRemark() ? "read: " : "not collected: ")
-                        + note.what()
-                        + ": "
-                        + note.why()));
+        .forEach(note ->
+            console.advise(
+                (note.isRemark() ? "read: " : "not collected: ")
+                    + note.what()
+                    + ": "
+                    + note.why()));
     brokerLogs.given(spec.commandLine(), false, console::complain).stream()
         .flatMap(logs -> logs.notes().stream())
         .forEach(note -> console.advise("not collected: " + note.what() + ": " + note.why()));

@@ -43,10 +43,9 @@ final class ComparisonJUnit {
             Stream.concat(undone.stream(), remarks).toList()));
     NotCompared.in(report)
         .sentence(report.verdict())
-        .ifPresent(
-            words ->
-                cases.add(
-                    new Case("logdiff", "all replicas were compared", "skipped", List.of(words))));
+        .ifPresent(words ->
+            cases.add(
+                new Case("logdiff", "all replicas were compared", "skipped", List.of(words))));
     JUnitReport.write(
         "logdiff", cases, Map.of("replicasNotCompared", report.replicasNotCompared()), out);
   }

@@ -44,18 +44,15 @@ public final class Excerpt {
   public static List<String> chosenBy(String word, ComparisonReport report) {
     return report.partitions().stream()
         .flatMap(partition -> FindingGroup.of(partition.findings()).stream())
-        .flatMap(
-            group -> {
-              boolean isGroup =
-                  group.fingerprint().equals(word) || Aliases.lasting(group).equals(word);
-              return group.findings().stream()
-                  .filter(
-                      finding ->
-                          isGroup
-                              || finding.kind().id().equals(word)
-                              || (word.length() == finding.fingerprint().length()
-                                  && FurtherKeys.fingerprints(List.of(finding)).contains(word)));
-            })
+        .flatMap(group -> {
+          boolean isGroup = group.fingerprint().equals(word) || Aliases.lasting(group).equals(word);
+          return group.findings().stream()
+              .filter(finding ->
+                  isGroup
+                      || finding.kind().id().equals(word)
+                      || (word.length() == finding.fingerprint().length()
+                          && FurtherKeys.fingerprints(List.of(finding)).contains(word)));
+        })
         .map(Finding::fingerprint)
         .toList();
   }
@@ -143,10 +140,9 @@ public final class Excerpt {
     return finding.exhibits().stream()
         .map(Exhibit::offset)
         .filter(Objects::nonNull)
-        .anyMatch(
-            offset ->
-                (transaction.data() != null && transaction.data().contains(offset))
-                    || (transaction.end() != null && transaction.end().offset() == offset));
+        .anyMatch(offset ->
+            (transaction.data() != null && transaction.data().contains(offset))
+                || (transaction.end() != null && transaction.end().offset() == offset));
   }
 
   /** A file with a SHA-256 stays, because the user has asked for a manifest. */

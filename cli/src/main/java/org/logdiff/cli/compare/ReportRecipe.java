@@ -159,11 +159,9 @@ public record ReportRecipe(
         redaction == Redaction.NONE
             ? known.stream()
             : shown.partitions().stream()
-                .flatMap(
-                    partition ->
-                        FurtherKeys.muting(
-                            partition.background().knownFindings(), partition.findings())
-                            .stream());
+                .flatMap(partition ->
+                    FurtherKeys.muting(partition.background().knownFindings(), partition.findings())
+                        .stream());
     boolean hasQuestion =
         shown.partitions().stream()
             .anyMatch(partition -> partition.background().premises().question() != null);

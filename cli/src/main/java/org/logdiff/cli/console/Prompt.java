@@ -54,9 +54,8 @@ public record Prompt(
   /** A sentence in which commands, settings and other views are named as they are typed here. */
   String spelled(String sentence) {
     return HINT.matcher(sentence)
-        .replaceAll(
-            hint ->
-                Matcher.quoteReplacement(hint.group(4) == null ? ofCommand(hint) : ofOption(hint)));
+        .replaceAll(hint ->
+            Matcher.quoteReplacement(hint.group(4) == null ? ofCommand(hint) : ofOption(hint)));
   }
 
   /** The same for the commands alone. A complaint names options as the user has typed them. */

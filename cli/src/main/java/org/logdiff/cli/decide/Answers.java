@@ -170,11 +170,8 @@ public final class Answers {
   private String topicOf(Given list) throws BadInput {
     List<String> asked =
         decisions.scope().values().stream()
-            .filter(
-                each ->
-                    each.correct().isEmpty()
-                        && each.acceptance().isEmpty()
-                        && !each.isOfFramework())
+            .filter(each ->
+                each.correct().isEmpty() && each.acceptance().isEmpty() && !each.isOfFramework())
             .map(ScopedPartition::topic)
             .distinct()
             .toList();
@@ -182,10 +179,9 @@ public final class Answers {
         .or(() -> topicInName(list.file().path()))
         .or(() -> asked.stream().findFirst().filter(any -> asked.size() == 1))
         .or(() -> topics.stream().findFirst().filter(any -> topics.size() == 1))
-        .orElseThrow(
-            () ->
-                new BadInput(
-                    "%s is not the table, and names no topic. Give a list as TOPIC=%1$s, for one of these topics: %s."
-                        .formatted(list.file().path(), String.join(", ", topics))));
+        .orElseThrow(() ->
+            new BadInput(
+                "%s is not the table, and names no topic. Give a list as TOPIC=%1$s, for one of these topics: %s."
+                    .formatted(list.file().path(), String.join(", ", topics))));
   }
 }

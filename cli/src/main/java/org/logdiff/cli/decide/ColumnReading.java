@@ -58,13 +58,12 @@ final class ColumnReading implements ListReading {
 
   @Override
   public void read(Predicate<String> take) throws IOException {
-    column.forEachEntry(
-        entry -> {
-          if (!take.test(entry)) {
-            hasConvertedEntries |= RoughKeys.CONVERTED.matcher(entry).matches();
-            doubt(entry);
-          }
-        });
+    column.forEachEntry(entry -> {
+      if (!take.test(entry)) {
+        hasConvertedEntries |= RoughKeys.CONVERTED.matcher(entry).matches();
+        doubt(entry);
+      }
+    });
     column
         .layout()
         .readUneven(

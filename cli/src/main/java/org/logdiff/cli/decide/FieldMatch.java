@@ -95,15 +95,12 @@ final class FieldMatch {
       fieldsOf
           .apply(key)
           .byName()
-          .forEach(
-              (name, value) -> {
-                if (!value.isNull()) {
-                  byField.merge(
-                      name,
-                      FieldType.of(value),
-                      (one, other) -> one == other ? one : FieldType.TEXT);
-                }
-              });
+          .forEach((name, value) -> {
+            if (!value.isNull()) {
+              byField.merge(
+                  name, FieldType.of(value), (one, other) -> one == other ? one : FieldType.TEXT);
+            }
+          });
     }
     fields.forEach(name -> types.add(byField.getOrDefault(name, FieldType.TEXT)));
   }
@@ -115,9 +112,8 @@ final class FieldMatch {
         dateColumns.put(i, new DateColumn());
       }
     }
-    rows.read(
-        cells ->
-            dateColumns.forEach((i, column) -> column.add(Objects.toString(cells.get(i), ""))));
+    rows.read(cells ->
+        dateColumns.forEach((i, column) -> column.add(Objects.toString(cells.get(i), ""))));
     dateColumns.values().removeIf(column -> !column.hasDates());
     for (int i : dateColumns.keySet()) {
       if (types.get(i) == FieldType.NUMBER) {
@@ -145,16 +141,15 @@ final class FieldMatch {
         known.add(i + " " + values.get(i));
       }
     }
-    rows.read(
-        cells -> {
-          List<String> values = valuesIn(cells);
-          found += Objects.requireNonNullElse(wanted.remove(values), 0);
-          for (int i = 0; i < values.size(); i++) {
-            if (!fieldsWithKnownValue.get(i) && known.indexOf(i + " " + values.get(i)) >= 0) {
-              fieldsWithKnownValue.set(i);
-            }
-          }
-        });
+    rows.read(cells -> {
+      List<String> values = valuesIn(cells);
+      found += Objects.requireNonNullElse(wanted.remove(values), 0);
+      for (int i = 0; i < values.size(); i++) {
+        if (!fieldsWithKnownValue.get(i) && known.indexOf(i + " " + values.get(i)) >= 0) {
+          fieldsWithKnownValue.set(i);
+        }
+      }
+    });
   }
 
   long found() {
@@ -222,10 +217,9 @@ final class FieldMatch {
     return IntStream.range(0, fields.size())
         .filter(i -> !fieldsWithKnownValue.get(i))
         .mapToObj(fields::get)
-        .map(
-            name ->
-                "The key's field %s cannot be matched, because the list has none of its values. Export them in this form: %s."
-                    .formatted(name, example.text(name)))
+        .map(name ->
+            "The key's field %s cannot be matched, because the list has none of its values. Export them in this form: %s."
+                .formatted(name, example.text(name)))
         .reduce((one, other) -> one + " " + other);
   }
 }

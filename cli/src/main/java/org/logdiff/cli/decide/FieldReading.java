@@ -45,12 +45,11 @@ final class FieldReading implements ListReading {
         undisputed.stream().map(match::valuesOf).flatMap(Optional::stream).toList();
     testedPrecision =
         fields()
-            .map(
-                i ->
-                    tested.stream()
-                        .mapToInt(values -> types.get(i).precisionOf(values.get(i)))
-                        .max()
-                        .orElse(0))
+            .map(i ->
+                tested.stream()
+                    .mapToInt(values -> types.get(i).precisionOf(values.get(i)))
+                    .max()
+                    .orElse(0))
             .toArray();
   }
 
@@ -72,37 +71,31 @@ final class FieldReading implements ListReading {
   public void read(Predicate<String> take) throws IOException {
     match
         .rows()
-        .read(
-            cells -> {
-              List<String> values = match.valuesIn(cells);
-              boolean isRemark =
-                  cells.stream().anyMatch(Objects::nonNull)
-                      && fields()
-                          .allMatch(
-                              i ->
-                                  values.get(i) == null
-                                      && (cells.get(i) == null
-                                          || WORDS.matcher(cells.get(i)).matches()));
-              if (!isRemark
-                  && (values.contains(null) || !take.test(String.join(BETWEEN, values)))) {
-                doubt(values);
-              }
-            });
+        .read(cells -> {
+          List<String> values = match.valuesIn(cells);
+          boolean isRemark =
+              cells.stream().anyMatch(Objects::nonNull)
+                  && fields()
+                      .allMatch(i ->
+                          values.get(i) == null
+                              && (cells.get(i) == null || WORDS.matcher(cells.get(i)).matches()));
+          if (!isRemark && (values.contains(null) || !take.test(String.join(BETWEEN, values)))) {
+            doubt(values);
+          }
+        });
     match
         .rows()
         .layout()
-        .readUneven(
-            (pieces, line) -> {
-              for (String piece : pieces) {
-                fields()
-                    .forEach(
-                        i ->
-                            types
-                                .get(i)
-                                .read(piece.strip())
-                                .ifPresent(value -> piecesOfBrokenRows.add(roughly(i, value))));
-              }
-            });
+        .readUneven((pieces, line) -> {
+          for (String piece : pieces) {
+            fields()
+                .forEach(i ->
+                    types
+                        .get(i)
+                        .read(piece.strip())
+                        .ifPresent(value -> piecesOfBrokenRows.add(roughly(i, value))));
+          }
+        });
   }
 
   private void doubt(List<String> values) {
@@ -145,11 +138,10 @@ final class FieldReading implements ListReading {
         || match.rows().wouldSkip(values)
         || mayBeInBrokenRow
         || gaps.stream()
-            .filter(
-                open ->
-                    open.converted().stream()
-                        .mapToObj(values::get)
-                        .allMatch(RoughKeys.CONVERTIBLE.asMatchPredicate()))
+            .filter(open ->
+                open.converted().stream()
+                    .mapToObj(values::get)
+                    .allMatch(RoughKeys.CONVERTIBLE.asMatchPredicate()))
             .anyMatch(open -> doubtfulRows.indexOf(roughly(values, open)) >= 0);
   }
 

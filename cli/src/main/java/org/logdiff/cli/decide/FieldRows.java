@@ -31,12 +31,11 @@ final class FieldRows {
     this.layout = layout;
     this.fields = fields;
     new ListLayout(layout.file(), layout.delimiter(), Optional.empty())
-        .read(
-            (cells, line) -> {
-              if (line <= FilledTable.MOST_LINES_TO_HEAD) {
-                tryAsHead(cells, line);
-              }
-            });
+        .read((cells, line) -> {
+          if (line <= FilledTable.MOST_LINES_TO_HEAD) {
+            tryAsHead(cells, line);
+          }
+        });
     if (columns.isEmpty() && fields.size() == 1 && layout.delimiter().isEmpty()) {
       columns = Map.of(fields.get(0), 0);
     }
@@ -64,13 +63,11 @@ final class FieldRows {
             String::strip,
             FieldRows::letters,
             name -> letters(name.substring(name.lastIndexOf('.') + 1)))
-        .map(
-            form ->
-                IntStream.range(0, names.size())
-                    .filter(
-                        i -> !field.isEmpty() && form.apply(names.get(i)).equals(form.apply(field)))
-                    .boxed()
-                    .toList())
+        .map(form ->
+            IntStream.range(0, names.size())
+                .filter(i -> !field.isEmpty() && form.apply(names.get(i)).equals(form.apply(field)))
+                .boxed()
+                .toList())
         .filter(same -> same.size() == 1)
         .map(same -> same.get(0))
         .findFirst();
@@ -113,26 +110,25 @@ final class FieldRows {
    */
   void read(Consumer<List<String>> into) throws IOException {
     List<Integer> wanted = fields().stream().map(columns::get).toList();
-    layout.read(
-        (cells, line) -> {
-          if (hasObjects) {
-            if (cells.get(0).contains("{") || cells.get(0).contains("\":")) {
-              KeyFields object = objectIn(cells);
-              into.accept(
-                  wanted.stream()
-                      .map(head::get)
-                      .map(name -> object.byName().containsKey(name) ? object.text(name) : null)
-                      .toList());
-            }
-          } else if ((line > headLine || cells.size() == head.size())
-              && !cells.equals(head)
-              && cells.size() > wanted.get(0)
-              && !ListOrder.isEnd(String.join(",", cells))) {
-            into.accept(
-                wanted.stream()
-                    .map(column -> column < cells.size() ? cells.get(column).strip() : null)
-                    .toList());
-          }
-        });
+    layout.read((cells, line) -> {
+      if (hasObjects) {
+        if (cells.get(0).contains("{") || cells.get(0).contains("\":")) {
+          KeyFields object = objectIn(cells);
+          into.accept(
+              wanted.stream()
+                  .map(head::get)
+                  .map(name -> object.byName().containsKey(name) ? object.text(name) : null)
+                  .toList());
+        }
+      } else if ((line > headLine || cells.size() == head.size())
+          && !cells.equals(head)
+          && cells.size() > wanted.get(0)
+          && !ListOrder.isEnd(String.join(",", cells))) {
+        into.accept(
+            wanted.stream()
+                .map(column -> column < cells.size() ? cells.get(column).strip() : null)
+                .toList());
+      }
+    });
   }
 }

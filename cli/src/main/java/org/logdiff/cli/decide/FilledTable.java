@@ -236,16 +236,15 @@ public final class FilledTable {
     wordsByKey[number] = words.intern();
     lineByKey[number] = line;
     keyCell(cells)
-        .ifPresent(
-            key -> {
-              exactKeyCells[number] = hash(key);
-              roughKeyCells[number] = hash(roughly(ConnectJson.withoutSchema(key)));
-              showsSavedKey.set(number, shownKeys.indexOf(key) >= 0);
-              converted.set(number, RoughKeys.CONVERTED.matcher(key).matches());
-              if (!key.isEmpty() && Cells.hasNeedlessApostrophe(cells.get(head.indexOf(KEY)))) {
-                check.noteOldForm();
-              }
-            });
+        .ifPresent(key -> {
+          exactKeyCells[number] = hash(key);
+          roughKeyCells[number] = hash(roughly(ConnectJson.withoutSchema(key)));
+          showsSavedKey.set(number, shownKeys.indexOf(key) >= 0);
+          converted.set(number, RoughKeys.CONVERTED.matcher(key).matches());
+          if (!key.isEmpty() && Cells.hasNeedlessApostrophe(cells.get(head.indexOf(KEY)))) {
+            check.noteOldForm();
+          }
+        });
   }
 
   /** A title, a head, a remark, a control row, or a row of an earlier comparison. */

@@ -66,9 +66,8 @@ public final class KeyList {
       KnownKey key = known(control);
       first
           .entryFor(key)
-          .ifPresent(
-              entry ->
-                  check.addControl(control, first.has(entry), first.repeats(entry), key.shown()));
+          .ifPresent(entry ->
+              check.addControl(control, first.has(entry), first.repeats(entry), key.shown()));
     }
     for (ControlKeys.Control control : check.controls(false)) {
       KnownKey key = known(control);

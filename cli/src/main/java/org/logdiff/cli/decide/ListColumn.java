@@ -65,15 +65,14 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
         best.missing().stream()
             .map(key -> best.column().spelling().of(key).orElseThrow())
             .collect(Collectors.toCollection(LinkedHashSet::new));
-    layout.readUneven(
-        (cells, line) -> {
-          if (cells.stream().anyMatch(cell -> missing.contains(cell.strip()))) {
-            throw new BadInput(
-                layout.file().path(),
-                line,
-                "this row cannot be divided into cells like the others. Export the list again, with proper quoting or with the keys alone.");
-          }
-        });
+    layout.readUneven((cells, line) -> {
+      if (cells.stream().anyMatch(cell -> missing.contains(cell.strip()))) {
+        throw new BadInput(
+            layout.file().path(),
+            line,
+            "this row cannot be divided into cells like the others. Export the list again, with proper quoting or with the keys alone.");
+      }
+    });
   }
 
   private static List<Match> match(ListLayout layout, Spelling spelling, List<KnownKey> undisputed)
@@ -92,37 +91,34 @@ record ListColumn(ListLayout layout, int index, Spelling spelling) {
     }
     wanted.forEach(key -> spelled.add(spelling.of(key).orElseThrow()));
     Map<Integer, BitSet> foundByColumn = new TreeMap<>();
-    layout.read(
-        (cells, line) -> {
-          for (int column = 0; column < cells.size(); column++) {
-            int found = spelled.indexOf(spelling.ofEntry(cells.get(column).strip()));
-            if (found >= 0) {
-              foundByColumn.computeIfAbsent(column, any -> new BitSet()).set(found);
-            }
-          }
-        });
+    layout.read((cells, line) -> {
+      for (int column = 0; column < cells.size(); column++) {
+        int found = spelled.indexOf(spelling.ofEntry(cells.get(column).strip()));
+        if (found >= 0) {
+          foundByColumn.computeIfAbsent(column, any -> new BitSet()).set(found);
+        }
+      }
+    });
     List<Match> matches = new ArrayList<>();
-    foundByColumn.forEach(
-        (column, found) -> {
-          List<KnownKey> missing =
-              wanted.stream()
-                  .filter(key -> !found.get(spelled.indexOf(spelling.of(key).orElseThrow())))
-                  .toList();
-          matches.add(
-              new Match(
-                  new ListColumn(layout, column, spelling),
-                  missing,
-                  (long) wanted.size() - missing.size()));
-        });
+    foundByColumn.forEach((column, found) -> {
+      List<KnownKey> missing =
+          wanted.stream()
+              .filter(key -> !found.get(spelled.indexOf(spelling.of(key).orElseThrow())))
+              .toList();
+      matches.add(
+          new Match(
+              new ListColumn(layout, column, spelling),
+              missing,
+              (long) wanted.size() - missing.size()));
+    });
     return matches;
   }
 
   void forEachEntry(Consumer<String> into) throws IOException {
-    layout.read(
-        (cells, line) -> {
-          if (index < cells.size() && !cells.get(index).isBlank()) {
-            into.accept(spelling.ofEntry(cells.get(index).strip()));
-          }
-        });
+    layout.read((cells, line) -> {
+      if (index < cells.size() && !cells.get(index).isBlank()) {
+        into.accept(spelling.ofEntry(cells.get(index).strip()));
+      }
+    });
   }
 }

@@ -42,11 +42,10 @@ final class ListEntries {
   private void note(KnownKey key, Digests kind) {
     reading
         .entryFor(key)
-        .ifPresent(
-            text -> {
-              exact.add(text);
-              kind.add(text);
-            });
+        .ifPresent(text -> {
+          exact.add(text);
+          kind.add(text);
+        });
   }
 
   /** All disputed keys are added before {@link #read}. */
@@ -56,20 +55,19 @@ final class ListEntries {
   }
 
   void read() throws IOException {
-    reading.read(
-        entry -> {
-          entryCount++;
-          int index = exact.indexOf(entry);
-          if (index >= 0) {
-            repeated.set(index, listed.get(index));
-            listed.set(index);
-            order.add(entry, undisputedKeys.indexOf(entry) < 0);
-            encoding.addKnownKey(reading.textIn(entry));
-          } else {
-            encoding.addUnknownEntry(entry);
-          }
-          return index >= 0;
-        });
+    reading.read(entry -> {
+      entryCount++;
+      int index = exact.indexOf(entry);
+      if (index >= 0) {
+        repeated.set(index, listed.get(index));
+        listed.set(index);
+        order.add(entry, undisputedKeys.indexOf(entry) < 0);
+        encoding.addKnownKey(reading.textIn(entry));
+      } else {
+        encoding.addUnknownEntry(entry);
+      }
+      return index >= 0;
+    });
   }
 
   long entryCount() {

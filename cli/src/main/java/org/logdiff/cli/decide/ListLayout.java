@@ -38,13 +38,12 @@ record ListLayout(TextFile file, Optional<Character> delimiter, Optional<String>
   static Set<String> topicsIn(TextFile file, Set<String> topics) throws IOException {
     Pattern firstCell = Pattern.compile("[\\s\"']*+([\\w.-]++)[ \"]*+[,;\t|]");
     Set<String> found = new TreeSet<>();
-    file.readLines(
-        (line, number) -> {
-          Matcher first = firstCell.matcher(line.get(0));
-          if (first.lookingAt() && topics.contains(first.group(1))) {
-            found.add(first.group(1));
-          }
-        });
+    file.readLines((line, number) -> {
+      Matcher first = firstCell.matcher(line.get(0));
+      if (first.lookingAt() && topics.contains(first.group(1))) {
+        found.add(first.group(1));
+      }
+    });
     return found;
   }
 
@@ -64,17 +63,16 @@ record ListLayout(TextFile file, Optional<Character> delimiter, Optional<String>
             .map(Map.Entry::getKey)
             .orElse(0);
     Pattern between = Pattern.compile("[\r\n\"" + delimiter.get() + "]");
-    read(
-        (cells, line) -> {
-          if (cells.size() != usual || cells.stream().anyMatch(cell -> mayHaveRows(cell, usual))) {
-            into.accept(
-                cells.stream()
-                    .flatMap(cell -> Stream.concat(Stream.of(cell), between.splitAsStream(cell)))
-                    .filter(piece -> !piece.isBlank())
-                    .toList(),
-                line);
-          }
-        });
+    read((cells, line) -> {
+      if (cells.size() != usual || cells.stream().anyMatch(cell -> mayHaveRows(cell, usual))) {
+        into.accept(
+            cells.stream()
+                .flatMap(cell -> Stream.concat(Stream.of(cell), between.splitAsStream(cell)))
+                .filter(piece -> !piece.isBlank())
+                .toList(),
+            line);
+      }
+    });
   }
 
   /** The end of one row and the beginning of the next have the delimiters of a whole row. */

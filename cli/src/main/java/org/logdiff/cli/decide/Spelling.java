@@ -118,10 +118,9 @@ enum Spelling {
     String readable = key.readable().orElse("");
     return payload(readable)
         .map(tree -> tree.properties().stream().map(Map.Entry::getKey).sorted().toList().toString())
-        .orElseGet(
-            () ->
-                ReadableKeys.text(key.bytes()).isPresent()
-                    ? "text"
-                    : readable.contains("@") ? "windowed" : "binary");
+        .orElseGet(() ->
+            ReadableKeys.text(key.bytes()).isPresent()
+                ? "text"
+                : readable.contains("@") ? "windowed" : "binary");
   }
 }

@@ -154,15 +154,14 @@ final class Workbook {
     BitSet columns = new BitSet();
     try (Stream<Row> rows = sheet.openStream()) {
       rows.limit(mostRows)
-          .forEach(
-              row -> {
-                for (int i = 0; i < row.getCellCount(); i++) {
-                  Cell cell = row.getCell(i);
-                  if (cell != null && !cell.getText().isEmpty()) {
-                    columns.set(i);
-                  }
-                }
-              });
+          .forEach(row -> {
+            for (int i = 0; i < row.getCellCount(); i++) {
+              Cell cell = row.getCell(i);
+              if (cell != null && !cell.getText().isEmpty()) {
+                columns.set(i);
+              }
+            }
+          });
     }
     return columns;
   }

@@ -44,11 +44,9 @@ final class ClusterSave implements TransactionSave.Fetcher, AutoCloseable {
     List<SavedTransaction> all = new ArrayList<>(named);
     search
         .open()
-        .forEach(
-            each ->
-                all.add(
-                    SavedTransaction.from(
-                        each.partition(), each.producerId(), each.firstOffset())));
+        .forEach(each ->
+            all.add(
+                SavedTransaction.from(each.partition(), each.producerId(), each.firstOffset())));
     SaveReport report = save.run(new WantedTransactions(all, wanted.takesAllOpen()), this);
     if (!search.unanswered().isEmpty()) {
       report.remark(
@@ -87,22 +85,20 @@ final class ClusterSave implements TransactionSave.Fetcher, AutoCloseable {
             transactions.stream().mapToLong(SavedTransaction::highestOffset).max().orElseThrow(),
             Long.MAX_VALUE,
             false);
-    return evidence.showing(
-        () -> {
-          evidence.fetch().run(window);
-          return new TransactionSave.Fetched(evidence.fetch().directories(), isUncompacted);
-        });
+    return evidence.showing(() -> {
+      evidence.fetch().run(window);
+      return new TransactionSave.Fetched(evidence.fetch().directories(), isUncompacted);
+    });
   }
 
   /** A leader on which the transaction has ended may have compacted its records away. */
   private boolean isFetched(TopicPartition partition, int node, int leader) {
     return node == leader
         || search.open().stream()
-            .anyMatch(
-                each ->
-                    each.partition().equals(partition)
-                        && !each.openOn().contains(leader)
-                        && each.openOn().get(0) == node);
+            .anyMatch(each ->
+                each.partition().equals(partition)
+                    && !each.openOn().contains(leader)
+                    && each.openOn().get(0) == node);
   }
 
   @Override

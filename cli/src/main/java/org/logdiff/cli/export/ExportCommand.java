@@ -334,18 +334,17 @@ public final class ExportCommand extends ConsoleCommand {
         TopicExport.of(
             console.view(), brokers(directories), selection, request, progress, failures);
     if (failures.isEmpty()) {
-      target.write(
-          writer -> {
-            for (TopicPartition partition : all.partitions()) {
-              List<String> own = new ArrayList<>();
-              try (Export export = target.isRead() ? all.open(partition, own).orElse(null) : null) {
-                if (export != null) {
-                  writer.write(export);
-                }
-              }
-              own.forEach(why -> failures.add(partition + " is NOT exported: " + why));
+      target.write(writer -> {
+        for (TopicPartition partition : all.partitions()) {
+          List<String> own = new ArrayList<>();
+          try (Export export = target.isRead() ? all.open(partition, own).orElse(null) : null) {
+            if (export != null) {
+              writer.write(export);
             }
-          });
+          }
+          own.forEach(why -> failures.add(partition + " is NOT exported: " + why));
+        }
+      });
     }
     return all;
   }

@@ -98,16 +98,14 @@ final class ExportTarget {
     if (extension != null) {
       partitions.to(this::writeOwnFile);
     } else if (out.equals("-")) {
-      partitions.to(
-          export -> {
-            write(export, null, console.lines().bytes(), console::wantsResults);
-            isRead = console.wantsResults();
-          });
+      partitions.to(export -> {
+        write(export, null, console.lines().bytes(), console::wantsResults);
+        isRead = console.wantsResults();
+      });
     } else {
       OutputFile.at(out)
-          .write(
-              file ->
-                  partitions.to(export -> write(export, Path.of(out), file.bytes(), () -> true)));
+          .write(file ->
+              partitions.to(export -> write(export, Path.of(out), file.bytes(), () -> true)));
     }
   }
 

@@ -82,9 +82,8 @@ public final class JsonForm implements RecordForm {
               key -> decoded("Key", decoder.decode(Part.KEY, topic, key, whole.headers()), out));
       whole
           .value()
-          .ifPresent(
-              value ->
-                  decoded("Value", decoder.decode(Part.VALUE, topic, value, whole.headers()), out));
+          .ifPresent(value ->
+              decoded("Value", decoder.decode(Part.VALUE, topic, value, whole.headers()), out));
     }
     out.add(END);
     return null;

@@ -47,12 +47,11 @@ final class SaveFiles implements SaveFolder<OutputStream> {
     try {
       DurableFiles.createDirectories(file.toAbsolutePath().getParent());
       OutputFile.at(file.toString())
-          .write(
-              out -> {
-                isReading[0] = true;
-                content.to(out.bytes());
-                isReading[0] = false;
-              });
+          .write(out -> {
+            isReading[0] = true;
+            content.to(out.bytes());
+            isReading[0] = false;
+          });
     } catch (IOException e) {
       if (isReading[0]) {
         throw e;

@@ -100,16 +100,14 @@ final class SaveOptions {
   private List<SavedTransaction> named(CommandLine command) {
     return transactions.stream()
         .filter(text -> !text.equals(ALL_OPEN))
-        .map(
-            text ->
-                SavedTransaction.parse(text)
-                    .orElseThrow(
-                        () ->
-                            new ParameterException(
-                                command,
-                                "--transaction: '"
-                                    + text
-                                    + "' is not T-P:PRODUCER:FIRST[..LAST], such as foo-0:1000:42")))
+        .map(text ->
+            SavedTransaction.parse(text)
+                .orElseThrow(() ->
+                    new ParameterException(
+                        command,
+                        "--transaction: '"
+                            + text
+                            + "' is not T-P:PRODUCER:FIRST[..LAST], such as foo-0:1000:42")))
         .toList();
   }
 

@@ -73,15 +73,13 @@ public final class ClusterPlanner {
     List<Map.Entry<String, Long>> largestFirst =
         cluster.partitions().stream()
             .filter(selection::takes)
-            .map(
-                partition ->
-                    Map.entry(
-                        partition.toString(),
-                        cluster.directories(partition).stream()
-                            .mapToLong(
-                                directory ->
-                                    weights.getOrDefault(view.real(directory), FILE_WEIGHT))
-                            .sum()))
+            .map(partition ->
+                Map.entry(
+                    partition.toString(),
+                    cluster.directories(partition).stream()
+                        .mapToLong(
+                            directory -> weights.getOrDefault(view.real(directory), FILE_WEIGHT))
+                        .sum()))
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
             .toList();
     List<Bundle> bundles = new ArrayList<>();

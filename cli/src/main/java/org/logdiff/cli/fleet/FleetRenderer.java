@@ -58,31 +58,28 @@ public final class FleetRenderer {
     list(
         "Most urgent",
         summary.gravestFirst().stream()
-            .map(
-                each ->
-                    each.name()
-                        + ": "
-                        + each.consequence()
-                        + (each.now() == null ? "" : " To do first: " + each.now() + "."))
+            .map(each ->
+                each.name()
+                    + ": "
+                    + each.consequence()
+                    + (each.now() == null ? "" : " To do first: " + each.now() + "."))
             .toList());
     list(
         "Brokers",
         summary.brokers().stream()
-            .map(
-                broker ->
-                    broker.name()
-                        + ": "
-                        + (broker.probableErrors() == broker.errors() ? "probably " : "")
-                        + Figures.count(broker.errors(), "error")
-                        + (broker.probableErrors() == 0
-                                || broker.probableErrors() == broker.errors()
-                            ? ""
-                            : " (" + broker.probableErrors() + " not proven)")
-                        + " in "
-                        + Figures.count(broker.partitions(), "partition")
-                        + (broker.sinceMs() == Long.MAX_VALUE
-                            ? ""
-                            : ", since " + Times.readable(broker.sinceMs())))
+            .map(broker ->
+                broker.name()
+                    + ": "
+                    + (broker.probableErrors() == broker.errors() ? "probably " : "")
+                    + Figures.count(broker.errors(), "error")
+                    + (broker.probableErrors() == 0 || broker.probableErrors() == broker.errors()
+                        ? ""
+                        : " (" + broker.probableErrors() + " not proven)")
+                    + " in "
+                    + Figures.count(broker.partitions(), "partition")
+                    + (broker.sinceMs() == Long.MAX_VALUE
+                        ? ""
+                        : ", since " + Times.readable(broker.sinceMs())))
             .toList());
     list("Not done", lines(summary.failures()));
     list("Not examined, and notes on the input", lines(summary.notes()));

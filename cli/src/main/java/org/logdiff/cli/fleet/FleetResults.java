@@ -72,10 +72,9 @@ public final class FleetResults {
   public FleetSummary merge() throws IOException {
     FleetPlan plan =
         read(PLAN, FleetPlan.class)
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "--out has no " + PLAN + "; run the shards first, all with this --out"));
+            .orElseThrow(() ->
+                new IOException(
+                    "--out has no " + PLAN + "; run the shards first, all with this --out"));
     FleetSummary summary = new FleetSummary(plan.ignored());
     for (List<Bundle> bundles : FleetPlan.byCluster(plan.bundles())) {
       merge(bundles, summary);
@@ -90,11 +89,10 @@ public final class FleetResults {
     for (Bundle bundle : bundles) {
       BundleResult result =
           read(nameOf(bundle), BundleResult.class)
-              .orElseGet(
-                  () ->
-                      BundleResult.failed(
-                          bundle,
-                          "its shard has not finished, or saw other files or options; run the shards again"));
+              .orElseGet(() ->
+                  BundleResult.failed(
+                      bundle,
+                      "its shard has not finished, or saw other files or options; run the shards again"));
       rows.addAll(result.rows());
       notes.addAll(result.notes());
       failures.addAll(result.failures());

@@ -177,12 +177,8 @@ public record FleetRow(
 
   private static List<String> lines(List<NotExamined> notes) {
     return notes.stream()
-        .map(
-            note ->
-                (note.replica() == null ? "" : note.replica() + ": ")
-                    + note.what()
-                    + ": "
-                    + note.why())
+        .map(note ->
+            (note.replica() == null ? "" : note.replica() + ": ") + note.what() + ": " + note.why())
         .toList();
   }
 

@@ -116,23 +116,22 @@ public final class FleetSummary {
       errors.stream()
           .filter(error -> error.replica() != null)
           .collect(Collectors.groupingBy(error -> brokerOf(row, error)))
-          .forEach(
-              (name, own) ->
-                  brokers.merge(
+          .forEach((name, own) ->
+              brokers.merge(
+                  name,
+                  new Broker(
                       name,
-                      new Broker(
-                          name,
-                          own.stream().mapToLong(FleetRow.RowFinding::count).sum(),
-                          own.stream()
-                              .filter(FleetRow.RowFinding::isProbable)
-                              .mapToLong(FleetRow.RowFinding::count)
-                              .sum(),
-                          1,
-                          own.stream()
-                              .map(FleetRow.RowFinding::sinceMs)
-                              .filter(Objects::nonNull)
-                              .reduce(Long.MAX_VALUE, Math::min)),
-                      Broker::plus));
+                      own.stream().mapToLong(FleetRow.RowFinding::count).sum(),
+                      own.stream()
+                          .filter(FleetRow.RowFinding::isProbable)
+                          .mapToLong(FleetRow.RowFinding::count)
+                          .sum(),
+                      1,
+                      own.stream()
+                          .map(FleetRow.RowFinding::sinceMs)
+                          .filter(Objects::nonNull)
+                          .reduce(Long.MAX_VALUE, Math::min)),
+                  Broker::plus));
     }
   }
 

@@ -103,11 +103,10 @@ public final class FleetWorker {
     // That a cluster's folder holds its brokers goes without saying here.
     result
         .notes()
-        .removeIf(
-            note ->
-                note.isRemark()
-                    && !note.leavesVerdictOpen()
-                    && note.what().equals(evidence.resolve(bundle.cluster()).toString()));
+        .removeIf(note ->
+            note.isRemark()
+                && !note.leavesVerdictOpen()
+                && note.what().equals(evidence.resolve(bundle.cluster()).toString()));
     cluster.uncompared().stream()
         .filter(each -> settings.selection().takes(each.partition()))
         .forEach(each -> result.notes().addAll(each.notes()));
@@ -151,9 +150,8 @@ public final class FleetWorker {
       into.rows()
           .addAll(
               outcomes.partitions().stream()
-                  .map(
-                      outcome ->
-                          FleetRow.of(name, names, withoutKnown(ofRun, outcome), this::planOf))
+                  .map(outcome ->
+                      FleetRow.of(name, names, withoutKnown(ofRun, outcome), this::planOf))
                   .toList());
       into.notes().addAll(outcomes.notes());
       into.failures().addAll(outcomes.failures());

@@ -385,13 +385,12 @@ public final class InspectCommand extends ConsoleCommand {
 
   private static DecodedForm form(Optional<Decoder> builtIn) {
     return builtIn
-        .map(
-            decoder ->
-                switch (decoder) {
-                  case AUTO, SCHEMA, NONE, STRING -> DecodedForm.PLAIN_TEXT;
-                  case JSON, PROTOBUF, INT64 -> DecodedForm.JSON;
-                  case HEX -> DecodedForm.OTHER_TEXT;
-                })
+        .map(decoder ->
+            switch (decoder) {
+              case AUTO, SCHEMA, NONE, STRING -> DecodedForm.PLAIN_TEXT;
+              case JSON, PROTOBUF, INT64 -> DecodedForm.JSON;
+              case HEX -> DecodedForm.OTHER_TEXT;
+            })
         .orElse(DecodedForm.OTHER_TEXT);
   }
 

@@ -162,10 +162,8 @@ public final class InspectionSummary implements ItemRenderer {
           "of these",
           Words.and(
                   kinds.entrySet().stream()
-                      .map(
-                          kind ->
-                              Figures.count(totals.of(kind.getKey()), "is ", "are ")
-                                  + kind.getValue())
+                      .map(kind ->
+                          Figures.count(totals.of(kind.getKey()), "is ", "are ") + kind.getValue())
                       .toList())
               + ", which leaves "
               + Figures.count(rest, "record"));

@@ -42,11 +42,10 @@ public final class RecordCells {
     }
     return item.record()
         .key()
-        .map(
-            key ->
-                style.showsKeys()
-                    ? bytes.shown(key, style.decoder().key(item))
-                    : KeyDigest.of(key).substring(0, HASH_COLUMNS))
+        .map(key ->
+            style.showsKeys()
+                ? bytes.shown(key, style.decoder().key(item))
+                : KeyDigest.of(key).substring(0, HASH_COLUMNS))
         .orElse(item.reading().isPresent() ? "" : "null");
   }
 

@@ -228,16 +228,15 @@ public final class SelectionOptions {
           Arrays.stream(RecordKind.values())
               .filter(kind -> kind.name().toLowerCase(Locale.ROOT).equals(word))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new ParameterException(
-                          command,
-                          "--kind: '"
-                              + word
-                              + "' is not one of "
-                              + Arrays.stream(RecordKind.values())
-                                  .map(kind -> kind.name().toLowerCase(Locale.ROOT))
-                                  .collect(Collectors.joining(", ")))));
+              .orElseThrow(() ->
+                  new ParameterException(
+                      command,
+                      "--kind: '"
+                          + word
+                          + "' is not one of "
+                          + Arrays.stream(RecordKind.values())
+                              .map(kind -> kind.name().toLowerCase(Locale.ROOT))
+                              .collect(Collectors.joining(", ")))));
     }
     return chosen;
   }

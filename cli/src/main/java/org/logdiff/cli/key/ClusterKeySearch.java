@@ -65,9 +65,8 @@ final class ClusterKeySearch {
     List<String> gaps = new ArrayList<>();
     fetch.shownNotes().stream()
         .filter(note -> note.leavesVerdictOpen() || fetch.goneTopics().containsKey(note.what()))
-        .forEach(
-            note ->
-                (note.leavesVerdictOpen() ? failures : gaps).add(note.what() + ": " + note.why()));
+        .forEach(note ->
+            (note.leavesVerdictOpen() ? failures : gaps).add(note.what() + ": " + note.why()));
     if (selection.takesAll()) {
       fetch
           .forbiddenTopics()
@@ -76,16 +75,14 @@ final class ClusterKeySearch {
     Map<String, List<String>> partitionsByReason = new LinkedHashMap<>();
     fetch
         .partitions()
-        .forEach(
-            (partition, described) -> {
-              if (!described.unread().isEmpty()) {
-                partitionsByReason
-                    .computeIfAbsent(
-                        FetchManifest.Partition.inWords(described.unread()),
-                        any -> new ArrayList<>())
-                    .add(Shown.partition(partition));
-              }
-            });
+        .forEach((partition, described) -> {
+          if (!described.unread().isEmpty()) {
+            partitionsByReason
+                .computeIfAbsent(
+                    FetchManifest.Partition.inWords(described.unread()), any -> new ArrayList<>())
+                .add(Shown.partition(partition));
+          }
+        });
     partitionsByReason.forEach((why, shown) -> gaps.add(Words.some(shown, 5) + ": " + why));
     return new KeySearch(List.of(), 0, failures, gaps);
   }

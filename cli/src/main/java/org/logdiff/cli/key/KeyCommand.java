@@ -252,17 +252,16 @@ public final class KeyCommand extends ConsoleCommand {
             "Only the named partitions are searched; to find a tombstone in another one, give --topic instead.");
       }
       KeySearch found =
-          fetched.showing(
-              () ->
-                  ClusterKeySearch.run(
-                      console.view(),
-                      stream,
-                      brokers,
-                      selection,
-                      filter,
-                      limit,
-                      console.brokerNames(),
-                      question));
+          fetched.showing(() ->
+              ClusterKeySearch.run(
+                  console.view(),
+                  stream,
+                  brokers,
+                  selection,
+                  filter,
+                  limit,
+                  console.brokerNames(),
+                  question));
       return tell(found, question, withGroups(question));
     }
   }

@@ -55,17 +55,16 @@ public record KeyHistoryJson(
         answers.stream().map(answer -> AnswerJson.of(answer, keys)).toList(),
         AnswerJson.removals(diagnosis),
         search.histories().stream()
-            .map(
-                history ->
-                    new History(
-                        history.partition(),
-                        KeyJson.of(
-                            keys.inPartition(history.partition(), new KeyEvidence(history.key())),
-                            keys),
-                        history.endsAlike(),
-                        history.replicas().stream()
-                            .map(replica -> replica(history, replica, keys, showsValues))
-                            .toList()))
+            .map(history ->
+                new History(
+                    history.partition(),
+                    KeyJson.of(
+                        keys.inPartition(history.partition(), new KeyEvidence(history.key())),
+                        keys),
+                    history.endsAlike(),
+                    history.replicas().stream()
+                        .map(replica -> replica(history, replica, keys, showsValues))
+                        .toList()))
             .toList(),
         search.failures(),
         search.gaps());
@@ -80,22 +79,21 @@ public record KeyHistoryJson(
         replica.records(),
         replica.latest().map(KeyHistory.Version::offset).orElse(null),
         replica.versions().stream()
-            .map(
-                version ->
-                    new Version(
-                        version.offset(),
-                        version.timestampMs(),
-                        Names.of(version.outcome()),
-                        keys.salt().isPresent()
-                            ? redacted(version, keys)
-                            : BytesJson.of(
-                                version.value(),
-                                showsValues,
-                                null,
-                                history
-                                    .message(version)
-                                    .map(message -> MessageJson.of(message, showsValues))
-                                    .orElse(null))))
+            .map(version ->
+                new Version(
+                    version.offset(),
+                    version.timestampMs(),
+                    Names.of(version.outcome()),
+                    keys.salt().isPresent()
+                        ? redacted(version, keys)
+                        : BytesJson.of(
+                            version.value(),
+                            showsValues,
+                            null,
+                            history
+                                .message(version)
+                                .map(message -> MessageJson.of(message, showsValues))
+                                .orElse(null))))
             .toList(),
         replica.latest().filter(version -> version.value().isEmpty()).isPresent());
   }
@@ -104,9 +102,8 @@ public record KeyHistoryJson(
   private static BytesJson redacted(KeyHistory.Version version, KeyDisclosure keys) {
     return version
         .value()
-        .map(
-            value ->
-                new BytesJson(value.length(), keys.digest(value), null, null, null, null, null))
+        .map(value ->
+            new BytesJson(value.length(), keys.digest(value), null, null, null, null, null))
         .orElse(null);
   }
 }

@@ -126,13 +126,9 @@ public final class KeyHistoryRenderer {
     List<Long> offsets = history.offsets(limit);
     List<List<String>> rows = new ArrayList<>();
     rows.add(row("offset", replicas, KeyHistory.OnReplica::name));
-    offsets.forEach(
-        offset ->
-            rows.add(
-                row(
-                    offset.toString(),
-                    replicas,
-                    replica -> cell(history, affected, replica, offset))));
+    offsets.forEach(offset ->
+        rows.add(
+            row(offset.toString(), replicas, replica -> cell(history, affected, replica, offset))));
     rows.add(row("latest", replicas, replica -> latest(history, replica)));
     for (int i = 0; i < rows.size(); i++) {
       boolean isRecord = i > 0 && i <= offsets.size();
@@ -149,10 +145,9 @@ public final class KeyHistoryRenderer {
       }
     }
     if (replicas.stream()
-        .anyMatch(
-            replica ->
-                replica.records()
-                    > offsets.stream().flatMap(offset -> replica.at(offset).stream()).count())) {
+        .anyMatch(replica ->
+            replica.records()
+                > offsets.stream().flatMap(offset -> replica.at(offset).stream()).count())) {
       page.paragraph(
           2,
           "Only the last "
@@ -185,12 +180,10 @@ public final class KeyHistoryRenderer {
     return history
         .message(version)
         .map(message -> bytes.message(RecordCells.textOf(message, true, true)))
-        .orElseGet(
-            () ->
-                bytes.shown(
-                    value,
-                    keys.decoder()
-                        .decode(RecordDecoder.Part.VALUE, topic, value, version.headers())));
+        .orElseGet(() ->
+            bytes.shown(
+                value,
+                keys.decoder().decode(RecordDecoder.Part.VALUE, topic, value, version.headers())));
   }
 
   private static List<String> row(
@@ -231,10 +224,9 @@ public final class KeyHistoryRenderer {
     String kind = version.value().isEmpty() ? "tombstone" : valueName(history, version);
     boolean lacksMarker =
         affected.stream()
-            .anyMatch(
-                each ->
-                    each.servedBy(replica.name()).isPresent()
-                        && each.hasRecordIn(version.producerId(), new OffsetRange(offset, offset)));
+            .anyMatch(each ->
+                each.servedBy(replica.name()).isPresent()
+                    && each.hasRecordIn(version.producerId(), new OffsetRange(offset, offset)));
     return version.outcome() == Explained.Outcome.NONE
         ? kind
         : kind
@@ -252,11 +244,10 @@ public final class KeyHistoryRenderer {
   private static String latest(KeyHistory history, KeyHistory.OnReplica replica) {
     return replica
         .latest()
-        .map(
-            version ->
-                (version.value().isEmpty() ? "deleted" : valueName(history, version))
-                    + " at "
-                    + version.offset())
+        .map(version ->
+            (version.value().isEmpty() ? "deleted" : valueName(history, version))
+                + " at "
+                + version.offset())
         .orElse("none");
   }
 }

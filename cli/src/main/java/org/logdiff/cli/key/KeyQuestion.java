@@ -114,29 +114,25 @@ final class KeyQuestion {
       return search.histories().isEmpty()
           ? List.of(ofAbsentKey(diagnosis, search))
           : search.histories().stream()
-              .flatMap(
-                  history ->
-                      assessment(history.partition())
-                          .flatMap(
-                              partition -> ComparisonWords.ofUncommitted(history, partition, keys))
-                          .stream())
+              .flatMap(history ->
+                  assessment(history.partition())
+                      .flatMap(partition -> ComparisonWords.ofUncommitted(history, partition, keys))
+                      .stream())
               .limit(1)
               .toList();
     }
     // A group's reset comes before its ordinary keys, of which the screen has room for only a few.
     return diagnosis.answers().stream()
         .sorted(
-            Comparator.comparing(
-                facts ->
-                    facts.cause().compareTo(KeyCause.WRITTEN_AGAIN) >= 0
-                        && GroupOffsetWords.of(diagnosis, facts, search.histories()).isEmpty()))
-        .map(
-            facts ->
-                withComparison(
-                    GroupOffsetWords.of(diagnosis, facts, search.histories())
-                        .orElseGet(() -> AnswerWords.of(diagnosis, facts, typed)),
-                    search,
-                    keys))
+            Comparator.comparing(facts ->
+                facts.cause().compareTo(KeyCause.WRITTEN_AGAIN) >= 0
+                    && GroupOffsetWords.of(diagnosis, facts, search.histories()).isEmpty()))
+        .map(facts ->
+            withComparison(
+                GroupOffsetWords.of(diagnosis, facts, search.histories())
+                    .orElseGet(() -> AnswerWords.of(diagnosis, facts, typed)),
+                search,
+                keys))
         .toList();
   }
 
@@ -159,18 +155,15 @@ final class KeyQuestion {
       }
     }
     search.histories().stream()
-        .filter(
-            history ->
-                !isOf(key, history)
-                    && answer.facts().orElseThrow().all().stream()
-                        .anyMatch(other -> isOf(other, history)))
-        .forEach(
-            history ->
-                assessment(history.partition())
-                    .ifPresent(
-                        partition ->
-                            ComparisonWords.addOtherTo(
-                                answer, history, partition, search.histories().size() == 1)));
+        .filter(history ->
+            !isOf(key, history)
+                && answer.facts().orElseThrow().all().stream()
+                    .anyMatch(other -> isOf(other, history)))
+        .forEach(history ->
+            assessment(history.partition())
+                .ifPresent(partition ->
+                    ComparisonWords.addOtherTo(
+                        answer, history, partition, search.histories().size() == 1)));
     return answer;
   }
 

@@ -98,19 +98,18 @@ final class BashCompletion {
         .getSubcommands()
         .forEach((name, command) -> collect(name, command.getCommandSpec(), byLabel));
     script.append("  case \"$command $before\" in\n");
-    byLabel.forEach(
-        (label, options) -> {
-          script.append("    ").append(String.join(" | ", options)).append(")\n");
-          List<String> words = CompletionWords.of(label);
-          if (!words.isEmpty()) {
-            script.append("      words='").append(String.join(" ", words)).append("'\n");
-          } else if (FILES.contains(label)) {
-            script.append("      return\n");
-          } else {
-            script.append("      compopt +o default 2>/dev/null\n      return\n");
-          }
-          script.append("      ;;\n");
-        });
+    byLabel.forEach((label, options) -> {
+      script.append("    ").append(String.join(" | ", options)).append(")\n");
+      List<String> words = CompletionWords.of(label);
+      if (!words.isEmpty()) {
+        script.append("      words='").append(String.join(" ", words)).append("'\n");
+      } else if (FILES.contains(label)) {
+        script.append("      return\n");
+      } else {
+        script.append("      compopt +o default 2>/dev/null\n      return\n");
+      }
+      script.append("      ;;\n");
+    });
     script.append("  esac\n");
   }
 

@@ -25,13 +25,12 @@ public final class Documents {
     page(documents, program, version, Map.of());
     program.getSubcommands().values().stream()
         .filter(command -> !command.getCommandSpec().helpCommand())
-        .forEach(
-            command ->
-                page(
-                    documents,
-                    command,
-                    version,
-                    inside.getOrDefault(command.getCommandName(), Map.of())));
+        .forEach(command ->
+            page(
+                documents,
+                command,
+                version,
+                inside.getOrDefault(command.getCommandName(), Map.of())));
     return documents;
   }
 

@@ -115,9 +115,8 @@ final class ManualPage {
   private static void commands(String title, Map<String, CommandSpec> commands, Roff page) {
     if (!commands.isEmpty()) {
       page.request("SH", title);
-      commands.forEach(
-          (name, each) ->
-              page.request("TP").request("B", name).text(description(each.usageMessage())));
+      commands.forEach((name, each) ->
+          page.request("TP").request("B", name).text(description(each.usageMessage())));
     }
   }
 

@@ -26,23 +26,21 @@ final class ZshCompletion {
     script.append("  commands=(\n");
     program
         .getSubcommands()
-        .forEach(
-            (name, command) ->
-                script
-                    .append("    ")
-                    .append(PosixShell.quoted(name + ":" + summary(command.getCommandSpec())))
-                    .append('\n'));
+        .forEach((name, command) ->
+            script
+                .append("    ")
+                .append(PosixShell.quoted(name + ":" + summary(command.getCommandSpec())))
+                .append('\n'));
     script.append("  )\n");
     script.append("  case ${words[2]} in\n");
     program
         .getSubcommands()
-        .forEach(
-            (name, command) -> {
-              script.append("    ").append(name).append(")\n");
-              script.append("      shift words\n      (( CURRENT-- ))\n");
-              arguments(script, command.getCommandSpec(), "      ");
-              script.append("      return\n      ;;\n");
-            });
+        .forEach((name, command) -> {
+          script.append("    ").append(name).append(")\n");
+          script.append("      shift words\n      (( CURRENT-- ))\n");
+          arguments(script, command.getCommandSpec(), "      ");
+          script.append("      return\n      ;;\n");
+        });
     script.append("  esac\n");
     script.append("  (( CURRENT == 2 )) && _describe command commands\n");
     arguments(script, program.getCommandSpec(), "  ");

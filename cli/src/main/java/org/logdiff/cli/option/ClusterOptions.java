@@ -108,13 +108,12 @@ public final class ClusterOptions {
 
   public Optional<ClientSettings> controllers(CommandLine command) {
     return Optional.ofNullable(controllers)
-        .map(
-            addresses ->
-                settings(
-                    addresses,
-                    controllersFile == null
-                        ? brokers(command).properties()
-                        : properties(command, "--controller-config", controllersFile)));
+        .map(addresses ->
+            settings(
+                addresses,
+                controllersFile == null
+                    ? brokers(command).properties()
+                    : properties(command, "--controller-config", controllersFile)));
   }
 
   private ClientSettings settings(String addresses, Map<String, String> properties) {

@@ -11,14 +11,13 @@ public final class InternalTopicName implements ITypeConverter<InternalTopic> {
   @Override
   public InternalTopic convert(String text) {
     return InternalTopic.of(text)
-        .orElseThrow(
-            () ->
-                new TypeConversionException(
-                    "'"
-                        + text
-                        + "' is not one of "
-                        + Arrays.stream(InternalTopic.values())
-                            .map(InternalTopic::topic)
-                            .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            new TypeConversionException(
+                "'"
+                    + text
+                    + "' is not one of "
+                    + Arrays.stream(InternalTopic.values())
+                        .map(InternalTopic::topic)
+                        .collect(Collectors.joining(", "))));
   }
 }

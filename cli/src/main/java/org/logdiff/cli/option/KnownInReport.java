@@ -35,10 +35,8 @@ public final class KnownInReport {
     }
     List<CheckedLogDir> logDirs =
         report.logDirs().stream()
-            .map(
-                dir ->
-                    new CheckedLogDir(
-                        dir.name(), dir.path(), unknown(dir.findings()), dir.nodeId()))
+            .map(dir ->
+                new CheckedLogDir(dir.name(), dir.path(), unknown(dir.findings()), dir.nodeId()))
             .toList();
     List<CheckedPartition> partitions = report.partitions().stream().map(this::without).toList();
     return new CheckReport(
@@ -69,11 +67,10 @@ public final class KnownInReport {
     Stream.concat(
             report.brokers().stream().flatMap(broker -> broker.replicaErrors().stream()),
             report.otherErrors().stream())
-        .forEach(
-            error ->
-                grouped
-                    .computeIfAbsent(error.partition(), any -> new ArrayList<>())
-                    .add(error.finding()));
+        .forEach(error ->
+            grouped
+                .computeIfAbsent(error.partition(), any -> new ArrayList<>())
+                .add(error.finding()));
     grouped.values().forEach(findings -> kept.addAll(unknown(findings)));
     Set<String> hidden =
         grouped.values().stream()
@@ -84,13 +81,12 @@ public final class KnownInReport {
     return new StartReport(
         report.atMs(),
         report.brokers().stream()
-            .map(
-                broker ->
-                    broker.accepting(
-                        broker.findings().stream().filter(kept::contains).toList(),
-                        broker.replicaErrors().stream()
-                            .filter(error -> kept.contains(error.finding()))
-                            .toList()))
+            .map(broker ->
+                broker.accepting(
+                    broker.findings().stream().filter(kept::contains).toList(),
+                    broker.replicaErrors().stream()
+                        .filter(error -> kept.contains(error.finding()))
+                        .toList()))
             .toList(),
         report.quorum(),
         report.otherErrors().stream().filter(error -> kept.contains(error.finding())).toList(),

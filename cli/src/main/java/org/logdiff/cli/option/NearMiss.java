@@ -30,11 +30,10 @@ public final class NearMiss {
     String plain = typed.toLowerCase(Locale.ROOT).replaceAll("[ _]", "-");
     List<String> near =
         words.stream()
-            .filter(
-                word ->
-                    word.startsWith(plain)
-                        || (plain.startsWith(word) && plain.length() <= word.length() + 3)
-                        || NearestNames.distance(word, plain) <= (word.length() > 6 ? 2 : 1))
+            .filter(word ->
+                word.startsWith(plain)
+                    || (plain.startsWith(word) && plain.length() <= word.length() + 3)
+                    || NearestNames.distance(word, plain) <= (word.length() > 6 ? 2 : 1))
             .toList();
     return words.contains(plain)
         ? Optional.of(plain)

@@ -109,10 +109,8 @@ record ForecastJson(
             .map(each -> TransactionJson.of(each.transaction(), null, each.fingerprints()))
             .toList(),
         forecast.longOpen().stream()
-            .map(
-                each ->
-                    TransactionJson.of(
-                        each.transaction(), each.sinceMs(), List.of(each.fingerprint())))
+            .map(each ->
+                TransactionJson.of(each.transaction(), each.sinceMs(), List.of(each.fingerprint())))
             .toList(),
         forecast.pausedTopics(),
         commands(result.plan(), ClusterAction.PAUSE_COMPACTION),

@@ -52,16 +52,13 @@ public final class ForecastMonitoring {
     }
     forecast
         .gaps()
-        .forEach(
-            (name, gap) ->
-                add(
-                    lines,
-                    name,
-                    new Line(
-                        Answer.UNDETERMINED,
-                        "No run observed it "
-                            + RememberedText.unobserved(Map.of(name, gap))
-                            + ".")));
+        .forEach((name, gap) ->
+            add(
+                lines,
+                name,
+                new Line(
+                    Answer.UNDETERMINED,
+                    "No run observed it " + RememberedText.unobserved(Map.of(name, gap)) + ".")));
     for (TopicPartition each : forecast.hidden()) {
       add(lines, each, new Line(Answer.UNDETERMINED, "It is hidden from this client."));
     }
@@ -129,15 +126,14 @@ public final class ForecastMonitoring {
         .filter(each -> each.stage().isCountingDown())
         .sorted(Comparator.comparingLong(Outage::leftMs).thenComparing(Outage::partition))
         .collect(Collectors.groupingBy(each -> each.absence().node()))
-        .forEach(
-            (node, own) ->
-                series.put(
-                    String.join(
-                        ",",
-                        cluster,
-                        label("broker", node.toString()),
-                        label("topic", own.get(0).partition().topic())),
-                    own.stream().map(each -> each.partition().topic()).distinct().count()));
+        .forEach((node, own) ->
+            series.put(
+                String.join(
+                    ",",
+                    cluster,
+                    label("broker", node.toString()),
+                    label("topic", own.get(0).partition().topic())),
+                own.stream().map(each -> each.partition().topic()).distinct().count()));
     return series;
   }
 

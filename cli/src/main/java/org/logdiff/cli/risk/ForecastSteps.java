@@ -55,10 +55,9 @@ public final class ForecastSteps {
   private static Optional<ShownStep> forKubectl(Observation observation) {
     return observation
         .strimziNamespace()
-        .map(
-            namespace ->
-                new ShownStep(
-                    "Where you run kubectl, set the namespace of the KafkaTopic resources, which is usually that of the brokers:",
-                    List.of(Command.of("TOPIC_NAMESPACE=" + PosixShell.word(namespace)))));
+        .map(namespace ->
+            new ShownStep(
+                "Where you run kubectl, set the namespace of the KafkaTopic resources, which is usually that of the brokers:",
+                List.of(Command.of("TOPIC_NAMESPACE=" + PosixShell.word(namespace)))));
   }
 }

@@ -26,9 +26,8 @@ final class GroupWords {
   static Optional<Paragraph> paragraph(RiskReport report) {
     Map<String, String> groups = new LinkedHashMap<>();
     report.partitions().stream()
-        .flatMap(
-            risk ->
-                risk.unreadTombstones().stream().map(each -> new Behind(risk.partition(), each)))
+        .flatMap(risk ->
+            risk.unreadTombstones().stream().map(each -> new Behind(risk.partition(), each)))
         .sorted(Comparator.comparingLong(each -> each.unread().earliestRemovalMs()))
         .forEach(each -> groups.putIfAbsent(each.unread().group(), brief(each, report.atMs())));
     String names = Words.some(List.copyOf(groups.values()), MOST_GROUPS);

@@ -38,14 +38,13 @@ public record OutageWords(
                         each -> each.absence().node(), TreeMap::new, Collectors.toList())));
     return groups.values().stream()
         .flatMap(byNode -> byNode.entrySet().stream())
-        .map(
-            each ->
-                new OutageWords(
-                    each.getKey(),
-                    each.getValue().get(0).stage(),
-                    each.getValue(),
-                    forecast.observation().runningBrokers().contains(each.getKey()),
-                    forecast.observation().atMs()))
+        .map(each ->
+            new OutageWords(
+                each.getKey(),
+                each.getValue().get(0).stage(),
+                each.getValue(),
+                forecast.observation().runningBrokers().contains(each.getKey()),
+                forecast.observation().atMs()))
         .sorted(
             Comparator.comparing(OutageWords::stage)
                 .thenComparingLong(each -> each.first().leftMs()))

@@ -52,15 +52,14 @@ public record RiskJson(
         report.atMs(),
         answer(report.answer()),
         report.partitions().stream()
-            .map(
-                partition ->
-                    PartitionRiskJson.of(
-                        partition,
-                        RemedyJson.steps(
-                            result.partition(partition.partition()).plan(), inputs::stating),
-                        remedies,
-                        report.atMs(),
-                        keys))
+            .map(partition ->
+                PartitionRiskJson.of(
+                    partition,
+                    RemedyJson.steps(
+                        result.partition(partition.partition()).plan(), inputs::stating),
+                    remedies,
+                    report.atMs(),
+                    keys))
             .toList(),
         PlanJson.of(result.plan(), keys, inputs),
         report.failures(),
@@ -128,18 +127,17 @@ public record RiskJson(
           risk.errorsElsewhere(),
           FindingJson.ofAll(risk.errors(), remedies, keys),
           risk.absent().stream()
-              .map(
-                  each ->
-                      new AbsentJson(
-                          each.name(),
-                          each.isOutOfIsr(),
-                          orNever(each.losesFromMs()),
-                          each.assumes(),
-                          each.mayBeTooLate(atMs),
-                          each.isGiven(),
-                          each.losesEarlierFromMs() == null
-                              ? null
-                              : orNever(each.losesEarlierFromMs())))
+              .map(each ->
+                  new AbsentJson(
+                      each.name(),
+                      each.isOutOfIsr(),
+                      orNever(each.losesFromMs()),
+                      each.assumes(),
+                      each.mayBeTooLate(atMs),
+                      each.isGiven(),
+                      each.losesEarlierFromMs() == null
+                          ? null
+                          : orNever(each.losesEarlierFromMs())))
               .toList(),
           risk.unreadTombstones().stream().map(each -> UnreadJson.of(each, atMs)).toList(),
           risk.retention().entrySet().stream()

@@ -20,12 +20,11 @@ public final class RiskRenderer {
   private static final Comparator<PartitionRisk> WORST_FIRST =
       Comparator.comparing((PartitionRisk risk) -> risk.errorsElsewhere() == 0)
           .thenComparing(PartitionRisk::answer)
-          .thenComparingLong(
-              risk ->
-                  risk.atRisk().stream()
-                      .mapToLong(RecordAtRisk::earliestRemovalMs)
-                      .min()
-                      .orElse(Long.MAX_VALUE));
+          .thenComparingLong(risk ->
+              risk.atRisk().stream()
+                  .mapToLong(RecordAtRisk::earliestRemovalMs)
+                  .min()
+                  .orElse(Long.MAX_VALUE));
 
   private final Paint paint;
   private final Printable printable;

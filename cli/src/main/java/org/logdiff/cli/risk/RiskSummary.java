@@ -231,19 +231,18 @@ final class RiskSummary {
     first.risk().settings().stream()
         .filter(setting -> setting.name().equals(ConfigKey.DELETE_RETENTION_MS.kafkaName()))
         .findFirst()
-        .ifPresent(
-            setting ->
-                points.add(
-                    "Tombstones and markers are kept for "
-                        + (setting.value().matches("\\d{1,18}")
-                            ? Figures.duration(Long.parseLong(setting.value())) + ", by "
-                            : "")
-                        + setting.name()
-                        + "="
-                        + setting.value()
-                        + " ("
-                        + setting.from()
-                        + ")."));
+        .ifPresent(setting ->
+            points.add(
+                "Tombstones and markers are kept for "
+                    + (setting.value().matches("\\d{1,18}")
+                        ? Figures.duration(Long.parseLong(setting.value())) + ", by "
+                        : "")
+                    + setting.name()
+                    + "="
+                    + setting.value()
+                    + " ("
+                    + setting.from()
+                    + ")."));
     boolean isBehind = first.need().reason() == RecordAtRisk.Reason.BEHIND;
     return new Paragraph(
         Style.PLAIN,
@@ -275,17 +274,15 @@ final class RiskSummary {
     Stream<PartitionRisk> shown =
         soonestFirst.isEmpty() ? partitions.stream() : Stream.of(soonestFirst.get(0).risk());
     return shown
-        .flatMap(
-            risk ->
-                risk.retention().entrySet().stream()
-                    .map(
-                        deletion ->
-                            new Paragraph(
-                                "%s %s: %s A replica needs no tombstone for a value below its leader's log start offset."
-                                    .formatted(
-                                        namesPartitions ? "In " + risk.partition() + " on" : "On",
-                                        deletion.getKey(),
-                                        deletion.getValue()))))
+        .flatMap(risk ->
+            risk.retention().entrySet().stream()
+                .map(deletion ->
+                    new Paragraph(
+                        "%s %s: %s A replica needs no tombstone for a value below its leader's log start offset."
+                            .formatted(
+                                namesPartitions ? "In " + risk.partition() + " on" : "On",
+                                deletion.getKey(),
+                                deletion.getValue()))))
         .findFirst();
   }
 
@@ -298,15 +295,14 @@ final class RiskSummary {
       }
     }
     return byDanger.entrySet().stream()
-        .map(
-            each ->
-                (namesPartitions
-                        ? "In "
-                            + Phrases.partitions(List.copyOf(each.getValue()))
-                            + ", "
-                            + each.getKey()
-                        : Words.capital(each.getKey()))
-                    + ".")
+        .map(each ->
+            (namesPartitions
+                    ? "In "
+                        + Phrases.partitions(List.copyOf(each.getValue()))
+                        + ", "
+                        + each.getKey()
+                    : Words.capital(each.getKey()))
+                + ".")
         .reduce((one, other) -> one + " " + other)
         .map(Paragraph::new);
   }
@@ -343,12 +339,11 @@ final class RiskSummary {
         .forEach(finding -> earliest.remove(finding.replica()));
     return earliest.values().stream()
         .sorted(worstFirst)
-        .map(
-            absent ->
-                RiskSection.absence(
-                    absent,
-                    namesPartitions ? " for " + Phrases.partitions(names.get(absent.name())) : "",
-                    report.atMs()))
+        .map(absent ->
+            RiskSection.absence(
+                absent,
+                namesPartitions ? " for " + Phrases.partitions(names.get(absent.name())) : "",
+                report.atMs()))
         .toList();
   }
 }

@@ -68,18 +68,16 @@ final class CandidateWords {
   private List<String> offsets() {
     Set<Long> offsets = new TreeSet<>();
     session.numbered().stream()
-        .filter(
-            numbered ->
-                session
-                    .position()
-                    .partition()
-                    .map(p -> p.toString().equals(numbered.partition()))
-                    .orElse(true))
-        .flatMapToLong(
-            numbered ->
-                LongStream.concat(
-                    FindingCommand.offset(numbered).stream(),
-                    numbered.citedOffsets().stream().limit(1).mapToLong(Long::longValue)))
+        .filter(numbered ->
+            session
+                .position()
+                .partition()
+                .map(p -> p.toString().equals(numbered.partition()))
+                .orElse(true))
+        .flatMapToLong(numbered ->
+            LongStream.concat(
+                FindingCommand.offset(numbered).stream(),
+                numbered.citedOffsets().stream().limit(1).mapToLong(Long::longValue)))
         .distinct()
         .limit(MOST_OFFSETS)
         .forEach(offsets::add);
@@ -136,9 +134,8 @@ final class CandidateWords {
     }
     if (position.partition().isEmpty()) {
       session.holdings().held().replicas().stream()
-          .filter(
-              replica ->
-                  position.broker().map(session.holdings().placeOf(replica)::equals).orElse(true))
+          .filter(replica ->
+              position.broker().map(session.holdings().placeOf(replica)::equals).orElse(true))
           .forEach(replica -> names.add(replica.partition().toString()));
     } else if (position.broker().isPresent() && position.file().isEmpty()) {
       names.addAll(session.places().files(position));

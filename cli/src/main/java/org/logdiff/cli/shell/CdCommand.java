@@ -38,14 +38,13 @@ final class CdCommand extends SessionCommand {
     Optional<Position> found = session().places().find(session().position(), place);
     session()
         .move(
-            found.orElseThrow(
-                () ->
-                    new NotHere(
-                        "there is no '"
-                            + place
-                            + "' here; "
-                            + suggestion(place)
-                            + "ls lists what there is")));
+            found.orElseThrow(() ->
+                new NotHere(
+                    "there is no '"
+                        + place
+                        + "' here; "
+                        + suggestion(place)
+                        + "ls lists what there is")));
     return DONE;
   }
 

@@ -170,10 +170,9 @@ final class Comparisons {
     Set<String> chosen = Set.copyOf(Excerpt.chosenBy(word, result().report()));
     List<Numbered> meant =
         session.numbered().stream()
-            .filter(
-                each ->
-                    Integer.toString(each.number()).equals(word)
-                        || chosen.contains(each.finding().fingerprint()))
+            .filter(each ->
+                Integer.toString(each.number()).equals(word)
+                    || chosen.contains(each.finding().fingerprint()))
             .toList();
     if (meant.isEmpty()) {
       throw new NotHere(
@@ -248,10 +247,8 @@ final class Comparisons {
     List<Numbered> findings = new ArrayList<>();
     new ComparisonSummary(result)
         .numbered()
-        .forEachOrdered(
-            placed ->
-                findings.add(
-                    new Numbered(findings.size() + 1, placed.partition(), placed.finding())));
+        .forEachOrdered(placed ->
+            findings.add(new Numbered(findings.size() + 1, placed.partition(), placed.finding())));
     return findings;
   }
 

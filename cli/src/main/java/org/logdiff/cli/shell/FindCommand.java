@@ -120,9 +120,8 @@ final class FindCommand extends ShowingCommand {
     if (found.isEmpty() && session().position().offset().isPresent()) {
       // The search in the other direction includes the current offset.
       found = steps.nearest(!back, log -> log.record(back ? from - 1 : from + 1, !back, key));
-      found.ifPresent(
-          any ->
-              session().say("This is the " + (back ? "first" : "last") + " record with this key."));
+      found.ifPresent(any ->
+          session().say("This is the " + (back ? "first" : "last") + " record with this key."));
     }
     return steps.go(
         found, "there is no record with this key here; 'help find' lists the other searches");
@@ -151,12 +150,11 @@ final class FindCommand extends ShowingCommand {
         ahead,
         none()
             + behind
-                .map(
-                    found ->
-                        "; the "
-                            + (back ? "first" : "last")
-                            + " one is at offset "
-                            + found.entry().offset())
+                .map(found ->
+                    "; the "
+                        + (back ? "first" : "last")
+                        + " one is at offset "
+                        + found.entry().offset())
                 .orElse(", or at any other offset"));
   }
 

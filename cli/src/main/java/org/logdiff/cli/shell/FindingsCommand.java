@@ -180,13 +180,12 @@ final class FindingsCommand extends ShowingCommand {
         0,
         Style.STRONG,
         partition
-            + own.map(
-                    report ->
-                        ": "
-                            + CoverageLines.verdict(report)
-                            + (report.findings().isEmpty()
-                                ? ", with no findings."
-                                : ". Its findings are listed first."))
+            + own.map(report ->
+                    ": "
+                        + CoverageLines.verdict(report)
+                        + (report.findings().isEmpty()
+                            ? ", with no findings."
+                            : ". Its findings are listed first."))
                 .orElse(" is not in the last comparison; 'diff' compares it."));
   }
 

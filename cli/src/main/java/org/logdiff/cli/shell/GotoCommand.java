@@ -142,11 +142,10 @@ final class GotoCommand extends ShowingCommand {
     long below = session().position().offset().orElse(Long.MAX_VALUE - 1) + 1;
     return steps
         .nearest(true, log -> log.below(below, 1).stream().findFirst())
-        .map(
-            found ->
-                found.entry().item() instanceof Item.LogRecord item
-                    ? item.record().timestamp()
-                    : found.entry().header().maxTimestamp())
+        .map(found ->
+            found.entry().item() instanceof Item.LogRecord item
+                ? item.record().timestamp()
+                : found.entry().header().maxTimestamp())
         .filter(ms -> ms >= 0)
         .map(ms -> LocalDate.ofInstant(Instant.ofEpochMilli(ms), ZoneOffset.UTC))
         .orElseThrow(() -> new NotHere("give the date too, as in: goto 2026-11-30 21:41:21"));

@@ -90,14 +90,13 @@ final class LsCommand extends SessionCommand {
         group.add(List.of(partition.toString(), String.join(", ", brokers)));
       }
     }
-    internal.forEach(
-        (topic, own) -> {
-          if (listsAll || own.size() <= MOST_INTERNAL_ROWS) {
-            rows.addAll(own);
-          } else {
-            rows.add(List.of(topic + "-*", own.size() + " partitions; 'ls --all' lists them"));
-          }
-        });
+    internal.forEach((topic, own) -> {
+      if (listsAll || own.size() <= MOST_INTERNAL_ROWS) {
+        rows.addAll(own);
+      } else {
+        rows.add(List.of(topic + "-*", own.size() + " partitions; 'ls --all' lists them"));
+      }
+    });
     listing.table(rows);
   }
 
@@ -111,12 +110,11 @@ final class LsCommand extends SessionCommand {
               session().holdings().placeOf(replica),
               node(replica),
               extent
-                  .map(
-                      e ->
-                          (e.isLocal(replica.storedLogStart()) ? "local log start " : "log start ")
-                              + e.startOffset()
-                              + ", log end "
-                              + e.endOffset())
+                  .map(e ->
+                      (e.isLocal(replica.storedLogStart()) ? "local log start " : "log start ")
+                          + e.startOffset()
+                          + ", log end "
+                          + e.endOffset())
                   .orElse("no segment"),
               Figures.count(segments(session().view(), replica), "segment")));
     }

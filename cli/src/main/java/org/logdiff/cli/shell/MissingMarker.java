@@ -34,11 +34,10 @@ record MissingMarker(OffsetRange offsets, String replica, Supplier<Comparisons.N
         AffectedTransaction.of(finding)
             .flatMap(AffectedTransaction::markerOffsets)
             .filter(span -> filter.takes(finding) && finding.producerId() != null)
-            .ifPresent(
-                span ->
-                    all.add(
-                        new MissingMarker(
-                            span, finding.replica(), () -> numbered.with(markers.get(index)))));
+            .ifPresent(span ->
+                all.add(
+                    new MissingMarker(
+                        span, finding.replica(), () -> numbered.with(markers.get(index)))));
       }
     }
     return all;

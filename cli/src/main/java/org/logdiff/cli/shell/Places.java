@@ -131,17 +131,13 @@ final class Places {
     Optional<TopicPartition> partition = TopicPartition.parse(word);
     if (from.partition().isEmpty() || partition.isPresent() && from.broker().isEmpty()) {
       return partition
-          .map(
-              p ->
-                  new Position(
-                      from.broker(), Optional.of(p), Optional.empty(), OptionalLong.empty()))
+          .map(p ->
+              new Position(from.broker(), Optional.of(p), Optional.empty(), OptionalLong.empty()))
           .filter(position -> !holdings.at(position).isEmpty());
     }
     return file(from, word)
-        .map(
-            name ->
-                new Position(
-                    from.broker(), from.partition(), Optional.of(name), OptionalLong.empty()));
+        .map(name ->
+            new Position(from.broker(), from.partition(), Optional.of(name), OptionalLong.empty()));
   }
 
   private static Position above(Position from) {

@@ -78,18 +78,16 @@ final class ReplicaLists {
     names = replicas.stream().map(HeldReplica::broker).toList();
     places =
         replicas.stream()
-            .map(
-                each ->
-                    new Neighbourhood.Place(each.broker(), each.directory(), each.storedLogStart()))
+            .map(each ->
+                new Neighbourhood.Place(each.broker(), each.directory(), each.storedLogStart()))
             .toList();
     logs =
         replicas.stream()
-            .map(
-                each ->
-                    replicas.size() == 1
-                        ? session.steps(each)
-                        : new LogSteps(
-                            session.view(), each.directory(), session.console()::wantsResults))
+            .map(each ->
+                replicas.size() == 1
+                    ? session.steps(each)
+                    : new LogSteps(
+                        session.view(), each.directory(), session.console()::wantsResults))
             .toList();
     missing =
         (filter.isOfMarkers() ? MissingMarker.from(session, filter) : List.<MissingMarker>of())
@@ -330,16 +328,14 @@ final class ReplicaLists {
         headings,
         (row, cells) ->
             IntStream.range(0, logs.size())
-                .mapToObj(
-                    i ->
-                        Stream.of(
-                                Stream.of(offsets(row), names.get(i), cells.get(i)),
-                                Stream.ofNullable(row.batches().get(i))
-                                    .flatMap(ReplicaLists::storage),
-                                Collections.nCopies(headings.size(), "").stream())
-                            .flatMap(part -> part)
-                            .limit(headings.size())
-                            .toList())
+                .mapToObj(i ->
+                    Stream.of(
+                            Stream.of(offsets(row), names.get(i), cells.get(i)),
+                            Stream.ofNullable(row.batches().get(i)).flatMap(ReplicaLists::storage),
+                            Collections.nCopies(headings.size(), "").stream())
+                        .flatMap(part -> part)
+                        .limit(headings.size())
+                        .toList())
                 .toList());
   }
 
@@ -440,13 +436,12 @@ final class ReplicaLists {
   private Neighbourhood.State stateWithoutBatch(int replica, long offset) {
     return extents
         .computeIfAbsent(replica, this::extent)
-        .map(
-            extent ->
-                extent.covers(offset)
-                    ? Neighbourhood.State.ABSENT
-                    : offset < extent.startOffset()
-                        ? Neighbourhood.State.BELOW_START
-                        : Neighbourhood.State.PAST_END)
+        .map(extent ->
+            extent.covers(offset)
+                ? Neighbourhood.State.ABSENT
+                : offset < extent.startOffset()
+                    ? Neighbourhood.State.BELOW_START
+                    : Neighbourhood.State.PAST_END)
         .orElse(Neighbourhood.State.UNREADABLE);
   }
 

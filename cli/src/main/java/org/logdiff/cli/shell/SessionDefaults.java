@@ -309,12 +309,10 @@ final class SessionDefaults {
     }
     boolean isHere =
         session.holdings().ofPartition(here).stream()
-            .anyMatch(
-                replica ->
-                    new LogSteps(
-                            session.view(), replica.directory(), session.console()::wantsResults)
-                        .record(-1, false, key)
-                        .isPresent());
+            .anyMatch(replica ->
+                new LogSteps(session.view(), replica.directory(), session.console()::wantsResults)
+                    .record(-1, false, key)
+                    .isPresent());
     session.console().out().flush();
     session
         .console()

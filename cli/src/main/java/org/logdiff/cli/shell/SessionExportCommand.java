@@ -101,47 +101,45 @@ final class SessionExportCommand extends SessionCommand {
     Result<ComparisonReport> result = Excerpt.of(whole.getValue(), List.copyOf(fingerprints));
     RunJson run = RunJson.since(session().start(), session().console().hostName());
     try {
-      output.write(
-          out -> {
-            if (isPage) {
-              new HtmlReport(
-                      runner.tool(), run, session().settings().keys(), session().comparedNames())
-                  .provingAll(!chosen.isEmpty())
-                  .numberedAsIn(whole.getValue())
+      output.write(out -> {
+        if (isPage) {
+          new HtmlReport(runner.tool(), run, session().settings().keys(), session().comparedNames())
+              .provingAll(!chosen.isEmpty())
+              .numberedAsIn(whole.getValue())
+              .with(session().printableForFindings().inputs())
+              .with(
+                  PageCleaners.read(
+                      session().console(),
+                      whole.getKey().request(),
+                      result.report(),
+                      PageCleaners.originals(result.report(), result.report()),
+                      session().settings().keys(),
+                      session().settings().atMs()))
+              .render(result, notes, out);
+        } else if (isSummary) {
+          summary(result, notes, out);
+        } else {
+          JsonRenderer json =
+              new JsonRenderer(
+                      runner.tool(),
+                      run,
+                      recipe(whole.getKey(), fingerprints)
+                          .json(session().view(), whole.getValue().report(), Redaction.NONE),
+                      KeyDisclosure.of(session().settings().showsKeys()),
+                      session().comparedNames())
                   .with(session().printableForFindings().inputs())
-                  .with(
-                      PageCleaners.read(
-                          session().console(),
-                          whole.getKey().request(),
-                          result.report(),
-                          PageCleaners.originals(result.report(), result.report()),
-                          session().settings().keys(),
-                          session().settings().atMs()))
-                  .render(result, notes, out);
-            } else if (isSummary) {
-              summary(result, notes, out);
-            } else {
-              JsonRenderer json =
-                  new JsonRenderer(
-                          runner.tool(),
-                          run,
-                          recipe(whole.getKey(), fingerprints)
-                              .json(session().view(), whole.getValue().report(), Redaction.NONE),
-                          KeyDisclosure.of(session().settings().showsKeys()),
-                          session().comparedNames())
-                      .with(session().printableForFindings().inputs())
-                      .listing(whole.getKey().request().listedFindings());
-              if (isIncident) {
-                json.renderIncident(
-                    result,
-                    SessionJson.of(
-                        List.of(), record.seen().size() + record.notKept(), record.marks(), notes),
-                    out);
-              } else {
-                json.render(result, seen(notes, hasValues), out);
-              }
-            }
-          });
+                  .listing(whole.getKey().request().listedFindings());
+          if (isIncident) {
+            json.renderIncident(
+                result,
+                SessionJson.of(
+                    List.of(), record.seen().size() + record.notKept(), record.marks(), notes),
+                out);
+          } else {
+            json.render(result, seen(notes, hasValues), out);
+          }
+        }
+      });
     } catch (IOException e) {
       return complain("cannot write " + file + ": " + OutputFile.reason(e));
     }

@@ -50,9 +50,8 @@ public final class ShellCommands {
   /** Their descriptions, for documents. */
   public static Map<String, CommandSpec> own() {
     Map<String, CommandSpec> specs = new LinkedHashMap<>();
-    OWN.forEach(
-        (name, command) ->
-            specs.put(name, CommandSpec.forAnnotatedObject(command.apply(null, null))));
+    OWN.forEach((name, command) ->
+        specs.put(name, CommandSpec.forAnnotatedObject(command.apply(null, null))));
     return specs;
   }
 }

@@ -317,10 +317,9 @@ final class ShellSession {
 
   /** That finding, as long as the user has not gone to another partition or offset. */
   Optional<Finding> findingHere() {
-    return finding.filter(
-        any ->
-            placeOfFinding.partition().equals(position.partition())
-                && placeOfFinding.offset().equals(position.offset()));
+    return finding.filter(any ->
+        placeOfFinding.partition().equals(position.partition())
+            && placeOfFinding.offset().equals(position.offset()));
   }
 
   /** The directories under examination: nothing may be written there, whatever command it is. */

@@ -135,21 +135,19 @@ abstract class StepCommand extends ShowingCommand {
   /** The first entry of the first batch that begins after an offset. */
   private static Optional<LogEntry> batchAfter(LogSteps log, long offset) {
     return first(log.from(offset + 1, 1))
-        .flatMap(
-            entry ->
-                entry.header().baseOffset() > offset
-                    ? Optional.of(entry)
-                    : first(log.from(entry.header().nextOffset(), 1)));
+        .flatMap(entry ->
+            entry.header().baseOffset() > offset
+                ? Optional.of(entry)
+                : first(log.from(entry.header().nextOffset(), 1)));
   }
 
   /** The first entry of the last batch that ends before an offset. */
   private static Optional<LogEntry> batchBefore(LogSteps log, long offset) {
     return first(log.below(offset, 1))
-        .flatMap(
-            entry ->
-                entry.header().lastOffset() < offset
-                    ? Optional.of(entry)
-                    : first(log.below(entry.header().baseOffset(), 1)))
+        .flatMap(entry ->
+            entry.header().lastOffset() < offset
+                ? Optional.of(entry)
+                : first(log.below(entry.header().baseOffset(), 1)))
         .flatMap(entry -> first(log.from(entry.header().baseOffset(), 1)));
   }
 

@@ -138,11 +138,10 @@ final class TransactionText {
         .flatMap(report -> report.partitions().stream())
         .filter(compared -> compared.partition().equals(partition.toString()))
         .flatMap(compared -> compared.transactions().listed().stream())
-        .anyMatch(
-            listed ->
-                listed.producerId() == transaction.producerId()
-                    && !listed.isCertainlyOne()
-                    && transaction.data().equals(Optional.of(listed.data())));
+        .anyMatch(listed ->
+            listed.producerId() == transaction.producerId()
+                && !listed.isCertainlyOne()
+                && transaction.data().equals(Optional.of(listed.data())));
   }
 
   /** The first records, the one that was asked about, the last one, and the marker's place. */
@@ -201,22 +200,20 @@ final class TransactionText {
             : part.batches().isEmpty() ? "no records" : "only empty batches";
     String marker =
         part.marker()
-            .map(
-                entry ->
-                    (entry.isRecord()
-                            ? "the " + NeighbourhoodText.word(entry) + " marker"
-                            : "the marker's empty control batch")
-                        + " at offset "
-                        + entry.offset())
+            .map(entry ->
+                (entry.isRecord()
+                        ? "the " + NeighbourhoodText.word(entry) + " marker"
+                        : "the marker's empty control batch")
+                    + " at offset "
+                    + entry.offset())
             .orElse("no marker");
     String end = "";
     if (!part.batches().isEmpty() && part.marker().filter(LogEntry::isRecord).isEmpty()) {
       end =
           part.endedBy()
-              .map(
-                  later ->
-                      " The producer's next marker in this log is the %s at offset %d."
-                          .formatted(NeighbourhoodText.word(later), later.offset()))
+              .map(later ->
+                  " The producer's next marker in this log is the %s at offset %d."
+                      .formatted(NeighbourhoodText.word(later), later.offset()))
               .orElse(" No marker of the producer follows, so it is open in this log.");
     }
     return data
@@ -335,10 +332,9 @@ final class TransactionText {
   private boolean isCited(CoordinatorEntry entry) {
     return findings.stream()
         .flatMap(each -> each.finding().exhibits().stream())
-        .anyMatch(
-            exhibit ->
-                Objects.equals(exhibit.offset(), entry.offset())
-                    && exhibit.file().getParent().endsWith(entry.log().toString()));
+        .anyMatch(exhibit ->
+            Objects.equals(exhibit.offset(), entry.offset())
+                && exhibit.file().getParent().endsWith(entry.log().toString()));
   }
 
   private void entries(List<CoordinatorEntry> entries) throws IOException {

@@ -113,38 +113,34 @@ final class TxnCommand extends ShowingCommand {
       return onAll
           .get()
           .records()
-          .flatMap(
-              records ->
-                  TransactionBatches.dataBefore(
-                      logs.values(), finding.producerId(), records.last() + 1));
+          .flatMap(records ->
+              TransactionBatches.dataBefore(
+                  logs.values(), finding.producerId(), records.last() + 1));
     }
     Optional<Long> place = placeOfLostMarker(finding);
     if (place.isPresent()) {
       // Such a finding also cites the producer's next transaction, so only the place decides.
       return TransactionBatches.dataBefore(logs.values(), finding.producerId(), place.get())
-          .or(
-              () ->
-                  transactionalAt(place.get(), Optional.empty())
-                      .filter(RecordBatchHeader::isControl)
-                      .filter(marker -> marker.producerId() == finding.producerId()));
+          .or(() ->
+              transactionalAt(place.get(), Optional.empty())
+                  .filter(RecordBatchHeader::isControl)
+                  .filter(marker -> marker.producerId() == finding.producerId()));
     }
     // The further batches of a loss only show where the logs go on.
     boolean isLoss = finding.key() != null || isLostMarker(finding);
     return Stream.concat(numbered.citedOffsets().stream(), Stream.ofNullable(finding.offset()))
         .limit(isLoss ? 1 : Long.MAX_VALUE)
-        .flatMap(
-            cited ->
-                transactionalAt(
-                    cited,
-                    Optional.ofNullable(finding.replica())
-                        .map(session().comparedNames(partition.toString())::stored))
-                    .stream())
+        .flatMap(cited ->
+            transactionalAt(
+                cited,
+                Optional.ofNullable(finding.replica())
+                    .map(session().comparedNames(partition.toString())::stored))
+                .stream())
         .filter(batch -> !isLoss || !batch.isControl())
-        .filter(
-            batch ->
-                finding.key() != null
-                    || finding.producerId() == null
-                    || finding.producerId() == batch.producerId())
+        .filter(batch ->
+            finding.key() != null
+                || finding.producerId() == null
+                || finding.producerId() == batch.producerId())
         .findFirst();
   }
 
@@ -173,14 +169,11 @@ final class TxnCommand extends ShowingCommand {
   private List<Comparisons.Numbered> findingsOf(long producerId) throws NotHere {
     return new Comparisons(session())
         .findingsOf(partition.toString()).stream()
-            .flatMap(
-                listed ->
-                    EachMarker.in(List.of(listed.finding())).stream()
-                        .filter(each -> Objects.equals(each.producerId(), producerId))
-                        .map(
-                            each ->
-                                new Comparisons.Numbered(
-                                    listed.number(), listed.partition(), each)))
+            .flatMap(listed ->
+                EachMarker.in(List.of(listed.finding())).stream()
+                    .filter(each -> Objects.equals(each.producerId(), producerId))
+                    .map(each ->
+                        new Comparisons.Numbered(listed.number(), listed.partition(), each)))
             .toList();
   }
 
@@ -200,12 +193,11 @@ final class TxnCommand extends ShowingCommand {
       List<Comparisons.Numbered> findings, TransactionBatches batches) {
     return findings.stream()
         .filter(each -> each.finding().key() == null || isOfTransaction(each.finding()))
-        .filter(
-            each ->
-                batches.data().isPresent()
-                    && batchOf(each)
-                        .filter(batch -> batches.data().get().contains(batch.baseOffset()))
-                        .isPresent())
+        .filter(each ->
+            batches.data().isPresent()
+                && batchOf(each)
+                    .filter(batch -> batches.data().get().contains(batch.baseOffset()))
+                    .isPresent())
         .toList();
   }
 
@@ -226,10 +218,9 @@ final class TxnCommand extends ShowingCommand {
   /** Then no replica has missed anything of it. */
   private static boolean isEverywhereWhole(TransactionBatches batches) {
     return batches.parts().stream()
-        .allMatch(
-            part ->
-                part.marker().filter(LogEntry::isRecord).isPresent()
-                    && part.batches().equals(batches.parts().get(0).batches()));
+        .allMatch(part ->
+            part.marker().filter(LogEntry::isRecord).isPresent()
+                && part.batches().equals(batches.parts().get(0).batches()));
   }
 
   private boolean hasEntryAt(long at) {

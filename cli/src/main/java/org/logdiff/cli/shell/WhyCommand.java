@@ -84,12 +84,11 @@ final class WhyCommand extends ShowingCommand {
     Optional<PartitionReport> report =
         compared
             .reportOf(partition)
-            .filter(
-                each ->
-                    each.replicas().stream()
-                        .map(ReplicaSummary::directory)
-                        .collect(Collectors.toSet())
-                        .equals(directories));
+            .filter(each ->
+                each.replicas().stream()
+                    .map(ReplicaSummary::directory)
+                    .collect(Collectors.toSet())
+                    .equals(directories));
     ComparisonRequest request = compared.recipe().request();
     CleanerTables tables =
         new CleanerTables(

@@ -69,13 +69,12 @@ public record StartJson(
       boolean preferredLeader) {
     static Stream<ReplicaErrorJson> of(StartReport.ReplicaError error) {
       return CitedFindings.listed(CitedFindings.of(List.of(error.finding()))).stream()
-          .map(
-              fingerprint ->
-                  new ReplicaErrorJson(
-                      error.partition(),
-                      error.finding().replica(),
-                      fingerprint,
-                      error.isOfPreferredLeader()));
+          .map(fingerprint ->
+              new ReplicaErrorJson(
+                  error.partition(),
+                  error.finding().replica(),
+                  fingerprint,
+                  error.isOfPreferredLeader()));
     }
   }
 
@@ -150,18 +149,14 @@ public record StartJson(
           broker.name(),
           broker.processStarts(),
           broker.logDirs().stream()
-              .map(
-                  logDir ->
-                      new LogDirJson(
-                          logDir.path().toString(),
-                          logDir.wasCleanShutdown(),
-                          logDir.goesOffline()))
+              .map(logDir ->
+                  new LogDirJson(
+                      logDir.path().toString(), logDir.wasCleanShutdown(), logDir.goesOffline()))
               .toList(),
           broker.logs().stream().map(LogJson::of).toList(),
           broker.balances().stream()
-              .flatMap(
-                  log ->
-                      log.dropouts().stream().map(entry -> DropoutJson.of(log.partition(), entry)))
+              .flatMap(log ->
+                  log.dropouts().stream().map(entry -> DropoutJson.of(log.partition(), entry)))
               .toList(),
           broker.absent().stream().map(Object::toString).toList(),
           broker.uncheckedElections().stream().map(Object::toString).toList(),
@@ -174,12 +169,9 @@ public record StartJson(
               remedies),
           broker.mustNotStart(),
           broker.balances().stream()
-              .flatMap(
-                  log ->
-                      log.unverifiedGaps().stream()
-                          .map(
-                              gap ->
-                                  new GapJson(log.partition().toString(), gap.first(), gap.last())))
+              .flatMap(log ->
+                  log.unverifiedGaps().stream()
+                      .map(gap -> new GapJson(log.partition().toString(), gap.first(), gap.last())))
               .toList());
     }
   }
@@ -225,14 +217,13 @@ public record StartJson(
           isLoaded ? log.logStartOffset() : null,
           isLoaded ? log.logEndOffset() : null,
           log.segments().stream()
-              .map(
-                  segment ->
-                      new SegmentJson(
-                          segment.baseOffset(),
-                          word(segment.fate()),
-                          segment.keptBytes(),
-                          segment.isRecovered(),
-                          segment.isExpired()))
+              .map(segment ->
+                  new SegmentJson(
+                      segment.baseOffset(),
+                      word(segment.fate()),
+                      segment.keptBytes(),
+                      segment.isRecovered(),
+                      segment.isExpired()))
               .toList(),
           log.retentionAssumes());
     }

@@ -49,10 +49,9 @@ final class StartProgress implements StartListener {
         .filter(error -> !hidden.contains(error.fingerprint()))
         .findFirst()
         .filter(any -> warned.add(broker))
-        .ifPresent(
-            error ->
-                console.advise(
-                    "DO NOT START %s: %s. logdiff now reads the remaining records, and then prints the plan."
-                        .formatted(broker, redacts ? error.kind().id() : error.summary())));
+        .ifPresent(error ->
+            console.advise(
+                "DO NOT START %s: %s. logdiff now reads the remaining records, and then prints the plan."
+                    .formatted(broker, redacts ? error.kind().id() : error.summary())));
   }
 }

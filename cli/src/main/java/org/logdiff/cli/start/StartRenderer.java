@@ -166,12 +166,11 @@ public final class StartRenderer {
         && QuorumLines.isUneventful(report.quorum())
         && !NotExaminedLines.countKnown(report.notExamined())
         && report.brokers().stream()
-            .allMatch(
-                broker ->
-                    !broker.mustNotStart()
-                        && broker.replicaErrors().isEmpty()
-                        && broker.findings().stream()
-                            .allMatch(finding -> finding.severity() == Severity.INFO));
+            .allMatch(broker ->
+                !broker.mustNotStart()
+                    && broker.replicaErrors().isEmpty()
+                    && broker.findings().stream()
+                        .allMatch(finding -> finding.severity() == Severity.INFO));
   }
 
   /** One paragraph for all brokers, of which each sentence fits a line. */
@@ -359,13 +358,12 @@ public final class StartRenderer {
     }
     return all.stream()
         .findFirst()
-        .map(
-            first ->
-                first
-                    + (all.size() == 1 ? "" : ", and " + (all.size() - 1) + " more")
-                    + ": "
-                    + detail.seeProof()
-                    + ".");
+        .map(first ->
+            first
+                + (all.size() == 1 ? "" : ", and " + (all.size() - 1) + " more")
+                + ": "
+                + detail.seeProof()
+                + ".");
   }
 
   /** Whether the start itself erases the offsets or sets them aside. */
@@ -417,13 +415,12 @@ public final class StartRenderer {
    */
   private static boolean isOnlyDamaged(StartReport.StartedBroker broker, boolean isOpen) {
     return broker.replicaErrors().stream()
-        .allMatch(
-            error ->
-                !error.isOfPreferredLeader()
-                    && ((!isOpen && KindTable.faultyPartOf(error.finding()) == FaultyPart.BATCHES)
-                        || KindTable.of(error.finding()).consequence()
-                            == Consequence.CONSUMERS_ARE_BLOCKED
-                        || error.finding().kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS));
+        .allMatch(error ->
+            !error.isOfPreferredLeader()
+                && ((!isOpen && KindTable.faultyPartOf(error.finding()) == FaultyPart.BATCHES)
+                    || KindTable.of(error.finding()).consequence()
+                        == Consequence.CONSUMERS_ARE_BLOCKED
+                    || error.finding().kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS));
   }
 
   private static String inShort(TopicPartition partition, Entry intended, boolean isOfServedLog) {
@@ -472,13 +469,12 @@ public final class StartRenderer {
       list(
           "Log dirs of " + broker.name(),
           broker.logDirs().stream()
-              .map(
-                  logDir ->
-                      logDir.path()
-                          + (logDir.wasCleanShutdown()
-                              ? ": clean shutdown"
-                              : ": unclean shutdown, so its logs are recovered")
-                          + (logDir.goesOffline() ? "; it goes offline" : ""))
+              .map(logDir ->
+                  logDir.path()
+                      + (logDir.wasCleanShutdown()
+                          ? ": clean shutdown"
+                          : ": unclean shutdown, so its logs are recovered")
+                      + (logDir.goesOffline() ? "; it goes offline" : ""))
               .toList(),
           page);
       findings(broker.findings(), findings, page);
@@ -532,12 +528,8 @@ public final class StartRenderer {
                 amount,
                 Words.and(
                     recovery.largest().stream()
-                        .map(
-                            log ->
-                                log.directory().getFileName()
-                                    + " ("
-                                    + Figures.bytes(log.bytes())
-                                    + ")")
+                        .map(log ->
+                            log.directory().getFileName() + " (" + Figures.bytes(log.bytes()) + ")")
                         .toList()),
                 Figures.duration(Math.max(1, recovery.cachedMs() / 1000) * 1000),
                 Figures.duration(recovery.estimatedMs() / 1000 * 1000),
@@ -575,9 +567,8 @@ public final class StartRenderer {
             finding.kind().id(),
             finding.replica() == null ? "" : " on " + finding.replica(),
             finding.effects().stream()
-                .filter(
-                    effect ->
-                        effect.replica() != null && effect.replica().equals(finding.replica()))
+                .filter(effect ->
+                    effect.replica() != null && effect.replica().equals(finding.replica()))
                 .findFirst()
                 .map(effect -> " " + EffectLines.of(finding, effect) + ".")
                 .orElse(""),
@@ -648,8 +639,7 @@ public final class StartRenderer {
 
   private static boolean isRunning(StartReport.StartedBroker broker, StartReport report) {
     return report.notExamined().stream()
-        .anyMatch(
-            note ->
-                note.has(NotExamined.Cause.BROKER_RUNS) && broker.name().equals(note.replica()));
+        .anyMatch(note ->
+            note.has(NotExamined.Cause.BROKER_RUNS) && broker.name().equals(note.replica()));
   }
 }

@@ -128,13 +128,12 @@ final class BlankTable {
         String value =
             control
                 .value()
-                .map(
-                    bytes ->
-                        decoder
-                            .translate(RecordDecoder.Part.VALUE, topic, bytes, control.headers())
-                            .json()
-                            .map(Cells::of)
-                            .orElseGet(() -> Cells.of(bytes)))
+                .map(bytes ->
+                    decoder
+                        .translate(RecordDecoder.Part.VALUE, topic, bytes, control.headers())
+                        .json()
+                        .map(Cells::of)
+                        .orElseGet(() -> Cells.of(bytes)))
                 .orElse("");
         List<String> cells =
             new ArrayList<>(
@@ -160,20 +159,18 @@ final class BlankTable {
       head.addAll(List.of("value " + i, "decision for value " + i, "origin of value " + i));
     }
     Cells.writeHead(out, head);
-    decisions.forEach(
-        key -> {
-          if (!keys.get(key.number())) {
-            return;
-          }
-          CSVFormat.RFC4180.printRecord(out, Arrays.copyOf(cells(key).toArray(), head.size()));
-          Part part = parts.get(key.topic());
-          part.writtenRows++;
-          while (part.writtenControls * part.rows < part.writtenRows * part.controls.size()) {
-            CSVFormat.RFC4180.printRecord(
-                out,
-                Arrays.copyOf(part.controls.get(part.writtenControls++).toArray(), head.size()));
-          }
-        });
+    decisions.forEach(key -> {
+      if (!keys.get(key.number())) {
+        return;
+      }
+      CSVFormat.RFC4180.printRecord(out, Arrays.copyOf(cells(key).toArray(), head.size()));
+      Part part = parts.get(key.topic());
+      part.writtenRows++;
+      while (part.writtenControls * part.rows < part.writtenRows * part.controls.size()) {
+        CSVFormat.RFC4180.printRecord(
+            out, Arrays.copyOf(part.controls.get(part.writtenControls++).toArray(), head.size()));
+      }
+    });
   }
 
   private List<String> cells(SavedKey key) {
@@ -209,10 +206,9 @@ final class BlankTable {
     List<String> replicas =
         key.versions().stream()
             .filter(value::hasSameContent)
-            .map(
-                each ->
-                    (each.nodeId() < 0 ? each.replica() : "broker " + each.nodeId())
-                        + (each.isOpen() ? " (in an open transaction)" : ""))
+            .map(each ->
+                (each.nodeId() < 0 ? each.replica() : "broker " + each.nodeId())
+                    + (each.isOpen() ? " (in an open transaction)" : ""))
             .toList();
     return Cells.of(
         "on "

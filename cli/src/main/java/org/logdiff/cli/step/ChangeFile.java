@@ -39,16 +39,15 @@ final class ChangeFile {
         Stream.of(List.of("topic", "partition", "key"), fields.head(), HEAD_AFTER_KEY)
             .flatMap(List::stream)
             .toList());
-    gate.forEach(
-        change -> {
-          SavedKey key = change.key();
-          List<Object> cells =
-              new ArrayList<>(
-                  List.of(Cells.of(key.topic()), key.partition(), Cells.of(key.readable())));
-          cells.addAll(fields.cells(key));
-          cells.addAll(cellsAfterKey(shown.apply(change)));
-          CSVFormat.RFC4180.printRecord(out, cells.toArray());
-        });
+    gate.forEach(change -> {
+      SavedKey key = change.key();
+      List<Object> cells =
+          new ArrayList<>(
+              List.of(Cells.of(key.topic()), key.partition(), Cells.of(key.readable())));
+      cells.addAll(fields.cells(key));
+      cells.addAll(cellsAfterKey(shown.apply(change)));
+      CSVFormat.RFC4180.printRecord(out, cells.toArray());
+    });
   }
 
   private static List<String> cellsAfterKey(KeyChange change) {
@@ -69,14 +68,13 @@ final class ChangeFile {
     return change
         .ruling()
         .decision()
-        .map(
-            decision ->
-                List.of(
-                    today,
-                    value(key, decision),
-                    means,
-                    ground,
-                    change.concern().map(ChangeText::words).orElse("")))
+        .map(decision ->
+            List.of(
+                today,
+                value(key, decision),
+                means,
+                ground,
+                change.concern().map(ChangeText::words).orElse("")))
         .orElseGet(() -> List.of(today, "(undecided)", means, "", ground));
   }
 

@@ -123,12 +123,9 @@ final class ChangeText {
                   deleted,
                   Words.and(
                       deciders.entrySet().stream()
-                          .map(
-                              each ->
-                                  words(each.getKey())
-                                      + (deciders.size() > 1
-                                          ? " (" + keys(each.getValue()) + ")"
-                                          : ""))
+                          .map(each ->
+                              words(each.getKey())
+                                  + (deciders.size() > 1 ? " (" + keys(each.getValue()) + ")" : ""))
                           .toList())));
       others.examples.forEach(out);
       if (others.count > MOST_EXAMPLES) {

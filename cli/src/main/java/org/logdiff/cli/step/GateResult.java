@@ -153,15 +153,14 @@ final class GateResult {
 
   private void writeOutdated(Appendable out) throws IOException {
     Printable printable = new Printable(true);
-    gate.forEach(
-        change -> {
-          if (isOutdated(change)) {
-            out.append(change.key().partitionName())
-                .append('\t')
-                .append(printable.text(change.key().readable()))
-                .append('\n');
-          }
-        });
+    gate.forEach(change -> {
+      if (isOutdated(change)) {
+        out.append(change.key().partitionName())
+            .append('\t')
+            .append(printable.text(change.key().readable()))
+            .append('\n');
+      }
+    });
   }
 
   void handOn(Path work, String approvedCode) throws IOException {
@@ -184,15 +183,14 @@ final class GateResult {
       gate.routes()
           .of(each)
           .filter(route -> isOpen && !writesAll && !route.isBlocked())
-          .ifPresent(
-              route ->
-                  routes.add(
-                      String.join(
-                          " ",
-                          ScopeFile.row(each),
-                          ScopeFile.list(route.sources()),
-                          ScopeFile.list(route.rebuilt()),
-                          gate.routes().isAsProven(each) ? "proven" : "decided")));
+          .ifPresent(route ->
+              routes.add(
+                  String.join(
+                      " ",
+                      ScopeFile.row(each),
+                      ScopeFile.list(route.sources()),
+                      ScopeFile.list(route.rebuilt()),
+                      gate.routes().isAsProven(each) ? "proven" : "decided")));
     }
     Files.write(work.resolve("routes"), routes);
     Files.write(work.resolve("undecided"), undecided);

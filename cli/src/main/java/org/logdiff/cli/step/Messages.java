@@ -37,13 +37,12 @@ public final class Messages {
     Message message =
         decision
             .kept(key)
-            .map(
-                each ->
-                    of(
-                        key.key(),
-                        each.value().orElseThrow().toArray(),
-                        each.headers().orElse(List.of()),
-                        each.timestampMs()))
+            .map(each ->
+                of(
+                    key.key(),
+                    each.value().orElseThrow().toArray(),
+                    each.headers().orElse(List.of()),
+                    each.timestampMs()))
             .orElseGet(() -> tombstone(key.key(), key.newestHeaders()));
     return new Row(key.topic(), key.partition(), key.sinceOffset(), message);
   }
@@ -53,10 +52,8 @@ public final class Messages {
         Escaped.of(key.toArray()),
         value,
         headers.stream()
-            .map(
-                each ->
-                    Message.header(
-                        each.key().toArray(), each.value().map(Bytes::toArray).orElse(null)))
+            .map(each ->
+                Message.header(each.key().toArray(), each.value().map(Bytes::toArray).orElse(null)))
             .toList(),
         timestampMs);
   }

@@ -45,31 +45,29 @@ record PutBack(SavedKey key, Decision decision) {
 
   private static List<SavedKey> named(String name, Decisions decisions) throws IOException {
     List<SavedKey> keys = new ArrayList<>();
-    decisions.forEach(
-        key -> {
-          if (List.of(
-                      key.id(),
-                      key.readable(),
-                      KeyArgument.of(key.key()),
-                      ReadableKeys.text(key.key()).orElse(key.id()))
-                  .contains(name)
-              && !key.values().isEmpty()) {
-            keys.add(key);
-          }
-        });
+    decisions.forEach(key -> {
+      if (List.of(
+                  key.id(),
+                  key.readable(),
+                  KeyArgument.of(key.key()),
+                  ReadableKeys.text(key.key()).orElse(key.id()))
+              .contains(name)
+          && !key.values().isEmpty()) {
+        keys.add(key);
+      }
+    });
     return keys;
   }
 
   private static Stream<String> choices(SavedKey key) {
     return Decision.allFor(key).stream()
         .filter(each -> !each.equals(Decision.DELETE))
-        .map(
-            each ->
-                "%s%s (%s on %s)"
-                    .formatted(
-                        key.id(),
-                        each.words(key).replace(Decision.KEEP_WORD + " ", "@"),
-                        key.partitionName(),
-                        each.kept(key).orElseThrow().replica()));
+        .map(each ->
+            "%s%s (%s on %s)"
+                .formatted(
+                    key.id(),
+                    each.words(key).replace(Decision.KEEP_WORD + " ", "@"),
+                    key.partitionName(),
+                    each.kept(key).orElseThrow().replica()));
   }
 }

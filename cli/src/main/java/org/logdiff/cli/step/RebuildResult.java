@@ -44,11 +44,10 @@ record RebuildResult(Gate gate, SavedKeys saved, List<Rebuild> rebuilds, List<St
     if (saved.size() > 0) {
       ChangeText text = new ChangeText();
       Set<String> topics = new HashSet<>();
-      gate.forEach(
-          change -> {
-            text.add(change);
-            topics.add(change.key().topic());
-          });
+      gate.forEach(change -> {
+        text.add(change);
+        topics.add(change.key().topic());
+      });
       text.show(out);
       String stem = keep(directory);
       out.accept("Each key of this change is in " + stem + ".change.csv");
@@ -117,9 +116,8 @@ record RebuildResult(Gate gate, SavedKeys saved, List<Rebuild> rebuilds, List<St
           .add(each.partition());
     }
     for (Map<String, List<String>> alike : names.values()) {
-      alike.forEach(
-          (words, partitions) ->
-              out.accept("For " + Phrases.partitions(partitions) + ", " + words));
+      alike.forEach((words, partitions) ->
+          out.accept("For " + Phrases.partitions(partitions) + ", " + words));
     }
     return names.keySet();
   }

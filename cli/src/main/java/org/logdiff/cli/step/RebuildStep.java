@@ -72,15 +72,14 @@ final class RebuildStep {
         backups.add(0, FreshCopies.in(keysFile.view(), Path.of(line)));
       }
     }
-    rows.forEach(
-        (name, row) -> {
-          Set<Integer> sources = ScopeFile.ids(row[2]);
-          // A question drops no replica, so any copies with a source show the change.
-          int dropped = way == Way.ASK && !sources.isEmpty() ? Collections.min(sources) : broker;
-          rebuilds.add(
-              Rebuild.of(
-                  name, dropped, sources, way != Way.REASSIGN, backups, released.contains(name)));
-        });
+    rows.forEach((name, row) -> {
+      Set<Integer> sources = ScopeFile.ids(row[2]);
+      // A question drops no replica, so any copies with a source show the change.
+      int dropped = way == Way.ASK && !sources.isEmpty() ? Collections.min(sources) : broker;
+      rebuilds.add(
+          Rebuild.of(
+              name, dropped, sources, way != Way.REASSIGN, backups, released.contains(name)));
+    });
   }
 
   private Map<String, String[]> byPartition(String file) throws IOException {

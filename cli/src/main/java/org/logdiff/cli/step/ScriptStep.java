@@ -208,23 +208,22 @@ public final class ScriptStep extends ConsoleCommand {
     SavedFile saved = new SavedFile(savedPath);
     SavedIndex.byBytes(saved).close(); // refuses a key that has two lines
     Map<String, String> rows = new LinkedHashMap<>();
-    saved.forEach(
-        key -> {
-          if (InternalTopic.of(key.topic()).isEmpty()
-              && (onlyNames.isEmpty()
-                  || onlyNames.contains(key.topic())
-                  || onlyNames.contains(key.partitionName()))) {
-            rows.computeIfAbsent(
-                key.partitionName(),
-                any ->
-                    "%s %s %s %s"
-                        .formatted(
-                            key.topic(),
-                            key.partition(),
-                            key.endOffset(),
-                            Objects.requireNonNullElse(key.topicId(), "-")));
-          }
-        });
+    saved.forEach(key -> {
+      if (InternalTopic.of(key.topic()).isEmpty()
+          && (onlyNames.isEmpty()
+              || onlyNames.contains(key.topic())
+              || onlyNames.contains(key.partitionName()))) {
+        rows.computeIfAbsent(
+            key.partitionName(),
+            any ->
+                "%s %s %s %s"
+                    .formatted(
+                        key.topic(),
+                        key.partition(),
+                        key.endOffset(),
+                        Objects.requireNonNullElse(key.topicId(), "-")));
+      }
+    });
     List<String> planned =
         ScopeFile.rows(work.resolve("expected")).stream().map(row -> row[0]).toList();
     for (String name : onlyNames) {

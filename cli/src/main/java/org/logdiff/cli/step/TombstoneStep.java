@@ -124,12 +124,11 @@ final class TombstoneStep {
   }
 
   private static void save(SavedKeys keys, Appendable file) throws IOException {
-    keys.forEach(
-        key -> {
-          if (!key.values().isEmpty()) {
-            file.append(SavedLine.of(key)).append('\n');
-          }
-        });
+    keys.forEach(key -> {
+      if (!key.values().isEmpty()) {
+        file.append(SavedLine.of(key)).append('\n');
+      }
+    });
   }
 
   private void showNeedless(ListedDeletions keys) throws IOException {

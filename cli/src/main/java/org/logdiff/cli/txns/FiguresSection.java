@@ -43,12 +43,11 @@ final class FiguresSection {
     table(
         "transactional id",
         report.producers().stream()
-            .map(
-                each ->
-                    Map.entry(
-                        Objects.requireNonNullElse(
-                            each.transactionalId(), "producer " + each.producerIds().get(0)),
-                        each.figures()))
+            .map(each ->
+                Map.entry(
+                    Objects.requireNonNullElse(
+                        each.transactionalId(), "producer " + each.producerIds().get(0)),
+                    each.figures()))
             .toList(),
         most);
     long untimed = report.topics().stream().mapToLong(each -> each.figures().untimed()).sum();

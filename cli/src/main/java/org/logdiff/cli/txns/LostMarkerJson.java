@@ -20,19 +20,18 @@ record LostMarkerJson(
     List<Long> offsets) {
   static List<LostMarkerJson> of(List<LostMarker> lost) {
     return lost.stream()
-        .map(
-            each ->
-                new LostMarkerJson(
-                    each.partition(),
-                    each.replica(),
-                    each.kind().id(),
-                    each.isCertain(),
-                    each.lack().isKnownMarker() ? Names.of(each.lack()) : null,
-                    MarkerCertaintyJson.of(each.certainty()),
-                    each.producerId(),
-                    each.transactionalId(),
-                    Names.of(each.data()),
-                    Names.of(each.offsets())))
+        .map(each ->
+            new LostMarkerJson(
+                each.partition(),
+                each.replica(),
+                each.kind().id(),
+                each.isCertain(),
+                each.lack().isKnownMarker() ? Names.of(each.lack()) : null,
+                MarkerCertaintyJson.of(each.certainty()),
+                each.producerId(),
+                each.transactionalId(),
+                Names.of(each.data()),
+                Names.of(each.offsets())))
         .toList();
   }
 }

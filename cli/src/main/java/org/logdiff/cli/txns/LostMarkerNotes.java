@@ -93,15 +93,13 @@ record LostMarkerNotes(
   /** For the listing of one replica. */
   private List<NotExamined> otherReplicas() {
     return followers.stuckOn().entrySet().stream()
-        .map(
-            each ->
-                new NotExamined(
-                    null,
-                    "the other replicas of " + Shown.partition(each.getKey()),
-                    "the transaction is stuck only on broker %s; --broker ID lists another replica"
-                        .formatted(
-                            Words.and(each.getValue().stream().map(Object::toString).toList())),
-                    false))
+        .map(each ->
+            new NotExamined(
+                null,
+                "the other replicas of " + Shown.partition(each.getKey()),
+                "the transaction is stuck only on broker %s; --broker ID lists another replica"
+                    .formatted(Words.and(each.getValue().stream().map(Object::toString).toList())),
+                false))
         .toList();
   }
 

@@ -21,13 +21,12 @@ record LostMarkerSection(List<LostMarker> lost) {
     Set<List<?>> named = new HashSet<>();
     lost =
         lost.stream()
-            .filter(
-                each ->
-                    !each.isOnAllReplicas()
-                        || named.add(
-                            List.of(
-                                each.partition(),
-                                each.data() == null ? each.summary() : each.data().last())))
+            .filter(each ->
+                !each.isOnAllReplicas()
+                    || named.add(
+                        List.of(
+                            each.partition(),
+                            each.data() == null ? each.summary() : each.data().last())))
             .toList();
   }
 
@@ -107,9 +106,8 @@ record LostMarkerSection(List<LostMarker> lost) {
                     // Of a running cluster, the comparison otherwise fetches only the compacted
                     // topics.
                     : partitions.stream()
-                        .map(
-                            each ->
-                                "-t " + PosixShell.word(each.substring(0, each.lastIndexOf('-'))))
+                        .map(each ->
+                            "-t " + PosixShell.word(each.substring(0, each.lastIndexOf('-'))))
                         .distinct()
                         .toList()));
     page.blank();

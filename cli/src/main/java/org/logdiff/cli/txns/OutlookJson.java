@@ -65,10 +65,8 @@ record OutlookJson(
             .map(each -> new PendingOffsetsJson(each.group(), each.partitions()))
             .toList(),
         outlook.shortIsrs().stream()
-            .map(
-                each ->
-                    new ShortIsrJson(
-                        each.statePartition(), each.isr(), each.awaited(), each.minIsr()))
+            .map(each ->
+                new ShortIsrJson(each.statePartition(), each.isr(), each.awaited(), each.minIsr()))
             .toList());
   }
 }

@@ -102,13 +102,12 @@ final class OutlookWords {
 
   private static String pendingOffsets(Outlook outlook) {
     return outlook.data().pendingOffsets().stream()
-        .map(
-            each ->
-                " It commits offsets of group %s for %s. Until it ends, consumers of that group cannot start on %s."
-                    .formatted(
-                        each.group(),
-                        Words.some(each.partitions(), PARTITIONS_NAMED),
-                        each.partitions().size() == 1 ? "that partition" : "those partitions"))
+        .map(each ->
+            " It commits offsets of group %s for %s. Until it ends, consumers of that group cannot start on %s."
+                .formatted(
+                    each.group(),
+                    Words.some(each.partitions(), PARTITIONS_NAMED),
+                    each.partitions().size() == 1 ? "that partition" : "those partitions"))
         .collect(Collectors.joining());
   }
 

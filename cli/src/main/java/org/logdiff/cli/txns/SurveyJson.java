@@ -44,10 +44,9 @@ public record SurveyJson(
             .map(each -> new OfTopicJson(each.topic(), FiguresJson.of(each.figures())))
             .toList(),
         report.producers().stream()
-            .map(
-                each ->
-                    new OfProducerJson(
-                        each.transactionalId(), each.producerIds(), FiguresJson.of(each.figures())))
+            .map(each ->
+                new OfProducerJson(
+                    each.transactionalId(), each.producerIds(), FiguresJson.of(each.figures())))
             .toList(),
         LostMarkerJson.of(report.lostMarkers()),
         PlanJson.of(result.plan()),
@@ -86,10 +85,9 @@ public record SurveyJson(
           blocked.groups() == null
               ? null
               : blocked.groups().stream()
-                  .map(
-                      each ->
-                          new GroupJson(
-                              each.group(), each.offset(), each.committedAtMs(), each.isWaiting()))
+                  .map(each ->
+                      new GroupJson(
+                          each.group(), each.offset(), each.committedAtMs(), each.isWaiting()))
                   .toList());
     }
   }

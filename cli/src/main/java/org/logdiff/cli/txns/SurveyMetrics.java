@@ -77,13 +77,12 @@ public final class SurveyMetrics {
     Map<String, HealthFigures> ids = new TreeMap<>();
     report.producers().stream()
         .limit(MOST_IDS)
-        .forEach(
-            each ->
-                ids.put(
-                    each.transactionalId() == null
-                        ? Metrics.label("producer_id", each.producerIds().get(0).toString())
-                        : Metrics.label("transactional_id", each.transactionalId()),
-                    each.figures()));
+        .forEach(each ->
+            ids.put(
+                each.transactionalId() == null
+                    ? Metrics.label("producer_id", each.producerIds().get(0).toString())
+                    : Metrics.label("transactional_id", each.transactionalId()),
+                each.figures()));
     figures("id_", ids, metrics);
     metrics.gauge(
         "ids_left_out",
@@ -121,10 +120,9 @@ public final class SurveyMetrics {
       throws IOException {
     for (Figure figure : FIGURES) {
       Map<String, Number> known = new TreeMap<>();
-      byLabels.forEach(
-          (labels, figures) ->
-              Optional.ofNullable(figure.value().apply(figures))
-                  .ifPresent(value -> known.put(labels, value)));
+      byLabels.forEach((labels, figures) ->
+          Optional.ofNullable(figure.value().apply(figures))
+              .ifPresent(value -> known.put(labels, value)));
       metrics.gauge(prefix + figure.name(), figure.help(), known);
     }
   }

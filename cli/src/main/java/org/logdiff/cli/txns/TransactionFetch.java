@@ -142,32 +142,29 @@ public final class TransactionFetch implements AutoCloseable {
     TransactionSurvey survey = new TransactionSurvey(view, request);
     return evidence
         .get()
-        .showing(
-            () -> {
-              while (!stream.next().isEmpty()) {
-                survey.read(
-                    directories().stream().map(List::of).toList(),
-                    stream.fetch().progress()::advanced);
-                if (survey.hasOpenTransactions()) {
-                  stream.fetchSiblings();
-                }
-              }
-              if (survey.needsCoordinators()) {
-                stream.fetch().fetchTransactionState();
-              }
-              return completed(survey.report(otherBrokers()));
-            });
+        .showing(() -> {
+          while (!stream.next().isEmpty()) {
+            survey.read(
+                directories().stream().map(List::of).toList(), stream.fetch().progress()::advanced);
+            if (survey.hasOpenTransactions()) {
+              stream.fetchSiblings();
+            }
+          }
+          if (survey.needsCoordinators()) {
+            stream.fetch().fetchTransactionState();
+          }
+          return completed(survey.report(otherBrokers()));
+        });
   }
 
   /** Fetches the selected partitions and then the coordinators' logs, and keeps them. */
   public OtherBrokers fetchAll() throws IOException {
     FetchedEvidence fetched = evidence.orElseThrow();
-    return fetched.showing(
-        () -> {
-          fetched.fetch().run();
-          fetched.fetch().fetchTransactionState();
-          return otherBrokers();
-        });
+    return fetched.showing(() -> {
+      fetched.fetch().run();
+      fetched.fetch().fetchTransactionState();
+      return otherBrokers();
+    });
   }
 
   private OtherBrokers otherBrokers() throws IOException {
@@ -210,31 +207,27 @@ public final class TransactionFetch implements AutoCloseable {
   /** A follower can have a transaction stuck that the leader has ended. */
   private List<NotExamined> replicasNotAsked() {
     List<NotExamined> notes = new ArrayList<>();
-    broker.ifPresent(
-        node ->
+    broker.ifPresent(node ->
+        notes.add(
+            new NotExamined(
+                null,
+                "the replicas on other brokers",
+                "--broker asks only broker " + node,
+                false)));
+    followers
+        .unanswered()
+        .forEach((reason, partitions) -> {
+          List<TopicPartition> own =
+              partitions.stream().filter(each -> !answer.unanswered().containsKey(each)).toList();
+          if (!own.isEmpty()) {
             notes.add(
                 new NotExamined(
                     null,
-                    "the replicas on other brokers",
-                    "--broker asks only broker " + node,
-                    false)));
-    followers
-        .unanswered()
-        .forEach(
-            (reason, partitions) -> {
-              List<TopicPartition> own =
-                  partitions.stream()
-                      .filter(each -> !answer.unanswered().containsKey(each))
-                      .toList();
-              if (!own.isEmpty()) {
-                notes.add(
-                    new NotExamined(
-                        null,
-                        "the followers' open transactions in " + names(own),
-                        reason.why(),
-                        !reason.isUnsupported()));
-              }
-            });
+                    "the followers' open transactions in " + names(own),
+                    reason.why(),
+                    !reason.isUnsupported()));
+          }
+        });
     if (!followers.outOfSync().isEmpty()) {
       notes.add(
           new NotExamined(
@@ -255,27 +248,25 @@ public final class TransactionFetch implements AutoCloseable {
     List<NotExamined> notes = replicasNotAsked();
     answer
         .unanswered()
-        .forEach(
-            (partition, why) ->
-                notes.add(
-                    new NotExamined(
-                        null,
-                        Shown.partition(partition),
-                        Shown.foreign(
-                            why,
-                            "its leader did not answer; run logdiff without --redact for the reason"),
-                        true)));
+        .forEach((partition, why) ->
+            notes.add(
+                new NotExamined(
+                    null,
+                    Shown.partition(partition),
+                    Shown.foreign(
+                        why,
+                        "its leader did not answer; run logdiff without --redact for the reason"),
+                    true)));
     if (evidence.isEmpty()) {
       answer
           .unmatched()
-          .forEach(
-              name ->
-                  notes.add(
-                      new NotExamined(
-                          null,
-                          Shown.topic(name),
-                          "it does not exist, or this client may not describe it",
-                          true)));
+          .forEach(name ->
+              notes.add(
+                  new NotExamined(
+                      null,
+                      Shown.topic(name),
+                      "it does not exist, or this client may not describe it",
+                      true)));
       if (answer.asked() == 0 && notes.isEmpty()) {
         notes.add(
             new NotExamined(
@@ -284,10 +275,8 @@ public final class TransactionFetch implements AutoCloseable {
     }
     evidence.stream()
         .flatMap(each -> each.fetch().shownNotes().stream())
-        .forEach(
-            note ->
-                notes.add(
-                    new NotExamined(null, note.what(), note.why(), note.leavesVerdictOpen())));
+        .forEach(note ->
+            notes.add(new NotExamined(null, note.what(), note.why(), note.leavesVerdictOpen())));
     return report.ofCluster(answer.asked(), notes);
   }
 

@@ -71,9 +71,8 @@ final class TransactionLines {
     Map<Long, String> causes = new HashMap<>();
     aborts.stream()
         .filter(abort -> abort.cause() != null)
-        .forEach(
-            abort ->
-                causes.put(abort.data().marker().offset(), OutlookWords.shortCause(abort.cause())));
+        .forEach(abort ->
+            causes.put(abort.data().marker().offset(), OutlookWords.shortCause(abort.cause())));
     Function<ListedTransaction, String> cause =
         t -> t.end().map(end -> causes.get(end.offset())).orElse(NONE);
     if (detail == TextLength.VERBOSE
@@ -194,11 +193,10 @@ final class TransactionLines {
   private static String offsets(ListedTransaction transaction) {
     return transaction
         .data()
-        .map(
-            data ->
-                data.firstOffset() == data.lastOffset()
-                    ? Long.toString(data.firstOffset())
-                    : data.firstOffset() + "-" + data.lastOffset())
+        .map(data ->
+            data.firstOffset() == data.lastOffset()
+                ? Long.toString(data.firstOffset())
+                : data.firstOffset() + "-" + data.lastOffset())
         .orElse(NONE);
   }
 
@@ -211,11 +209,10 @@ final class TransactionLines {
     List<String> epochs = new ArrayList<>();
     transaction
         .data()
-        .ifPresent(
-            data -> {
-              epochs.add(Short.toString(data.firstEpoch()));
-              epochs.add(Short.toString(data.lastEpoch()));
-            });
+        .ifPresent(data -> {
+          epochs.add(Short.toString(data.firstEpoch()));
+          epochs.add(Short.toString(data.lastEpoch()));
+        });
     transaction.end().ifPresent(end -> epochs.add(Short.toString(end.producerEpoch())));
     return epochs.stream().distinct().collect(Collectors.joining(">"));
   }

@@ -53,10 +53,9 @@ public record TransactionsJson(
         report.coordinator().stream().map(CoordinatorJson::of).toList(),
         report
             .sibling()
-            .map(
-                word ->
-                    new SiblingJson(
-                        word.isCommit() ? "commit" : "abort", word.text(), word.assumptions()))
+            .map(word ->
+                new SiblingJson(
+                    word.isCommit() ? "commit" : "abort", word.text(), word.assumptions()))
             .orElse(null),
         report.fates().open().stream().map(OutlookJson::of).toList(),
         report.fates().aborts().stream().map(abort -> AbortJson.of(abort, null)).toList(),

@@ -230,9 +230,8 @@ public final class TransactionsRenderer {
   private static boolean mayHideMarker(ListedTransaction transaction) {
     return transaction
         .data()
-        .flatMap(
-            data ->
-                transaction.end().filter(end -> end.offset() - data.firstOffset() > data.records()))
+        .flatMap(data ->
+            transaction.end().filter(end -> end.offset() - data.firstOffset() > data.records()))
         .isPresent();
   }
 }

@@ -194,11 +194,10 @@ public record WholeTransactionsRenderer(
       if (part.outcome() == Outcome.OPEN && part.data() != null) {
         fates
             .outlookOf(part.partition(), transaction.producerId(), part.data().last())
-            .ifPresent(
-                outlook ->
-                    partitionsByWords
-                        .computeIfAbsent(OutlookWords.waiting(outlook), words -> new TreeSet<>())
-                        .add(part.partition()));
+            .ifPresent(outlook ->
+                partitionsByWords
+                    .computeIfAbsent(OutlookWords.waiting(outlook), words -> new TreeSet<>())
+                    .add(part.partition()));
       }
     }
     for (Map.Entry<String, Set<String>> each : partitionsByWords.entrySet()) {
@@ -214,15 +213,13 @@ public record WholeTransactionsRenderer(
   /** Within one producer epoch, only a marker separates a transaction from the next. */
   private static List<String> joinedParts(WholeTransaction transaction, WholeFates fates) {
     return transaction.parts().stream()
-        .flatMap(
-            part ->
-                fates
-                    .lostMarkersOf(transaction.producerId(), part.partition(), part.data())
-                    .filter(lost -> lost.data().last() < part.data().last())
-                    .map(
-                        lost ->
-                            "In %s, the lost marker belongs after offset %d. The rest is a later transaction."
-                                .formatted(part.partition(), lost.data().last())))
+        .flatMap(part ->
+            fates
+                .lostMarkersOf(transaction.producerId(), part.partition(), part.data())
+                .filter(lost -> lost.data().last() < part.data().last())
+                .map(lost ->
+                    "In %s, the lost marker belongs after offset %d. The rest is a later transaction."
+                        .formatted(part.partition(), lost.data().last())))
         .distinct()
         .toList();
   }
@@ -241,14 +238,13 @@ public record WholeTransactionsRenderer(
     grouped(
             transaction.parts().stream().filter(part -> part.outcome() != transaction.outcome()),
             part -> part.partition() + part.outcome())
-        .forEach(
-            alike ->
-                clauses.add(
-                    alike.get(0).partition()
-                        + " "
-                        + Phrases.name(alike.get(0).outcome())
-                        + " on "
-                        + replicas(alike)));
+        .forEach(alike ->
+            clauses.add(
+                alike.get(0).partition()
+                    + " "
+                    + Phrases.name(alike.get(0).outcome())
+                    + " on "
+                    + replicas(alike)));
     return String.join(", ", clauses);
   }
 
@@ -263,13 +259,12 @@ public record WholeTransactionsRenderer(
         .flatMap(
             part -> fates.lostMarkersOf(transaction.producerId(), part.partition(), part.data()))
         .findFirst()
-        .map(
-            lost ->
-                (lost.isCertain() ? "" : "probably ")
-                    + lost.isCommit()
-                        .map(isCommit -> isCommit ? "committed" : "aborted")
-                        .orElse("ended")
-                    + ", but no replica has its marker")
+        .map(lost ->
+            (lost.isCertain() ? "" : "probably ")
+                + lost.isCommit()
+                    .map(isCommit -> isCommit ? "committed" : "aborted")
+                    .orElse("ended")
+                + ", but no replica has its marker")
         .orElse("no COMMIT or ABORT found");
   }
 

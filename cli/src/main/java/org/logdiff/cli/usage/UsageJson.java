@@ -56,15 +56,14 @@ public record UsageJson(
             .map(each -> new LogDirJson(each.path().toString(), each.bytes(), each.excessBytes()))
             .toList(),
         report.topics().stream()
-            .map(
-                topic ->
-                    new TopicUsageJson(
-                        topic.name(),
-                        topic.bytes(),
-                        topic.excessBytes(),
-                        topic.directories().stream()
-                            .map(each -> DirectoryJson.of(each, keys))
-                            .toList()))
+            .map(topic ->
+                new TopicUsageJson(
+                    topic.name(),
+                    topic.bytes(),
+                    topic.excessBytes(),
+                    topic.directories().stream()
+                        .map(each -> DirectoryJson.of(each, keys))
+                        .toList()))
             .toList(),
         PlanJson.of(report.plan()),
         report.failures(),
@@ -107,15 +106,14 @@ public record UsageJson(
           usage.expiry().map(RetentionJson::of).orElse(null),
           usage.compaction().map(state -> CompactionJson.of(state, keys)).orElse(null),
           usage.obstacles().stream()
-              .map(
-                  each ->
-                      new ReasonJson(
-                          each.kind().id(),
-                          each.bytes(),
-                          each.why(),
-                          each.outlook(),
-                          Names.orNull(each.offset()),
-                          Names.orNull(each.endsAtMs())))
+              .map(each ->
+                  new ReasonJson(
+                      each.kind().id(),
+                      each.bytes(),
+                      each.why(),
+                      each.outlook(),
+                      Names.orNull(each.offset()),
+                      Names.orNull(each.endsAtMs())))
               .toList(),
           assumed,
           usage.unknownFiles(),

@@ -39,16 +39,15 @@ public final class UsageMetrics {
       excess.put(label, topic.excessBytes());
       topic
           .reasons()
-          .forEach(
-              reason ->
-                  held.put(
-                      label
-                          + ","
-                          + Metrics.label("id", reason.obstacle().kind().id())
-                          + ","
-                          + Metrics.label(
-                              "ordinary", Boolean.toString(reason.obstacle().kind().isOrdinary())),
-                      reason.bytes()));
+          .forEach(reason ->
+              held.put(
+                  label
+                      + ","
+                      + Metrics.label("id", reason.obstacle().kind().id())
+                      + ","
+                      + Metrics.label(
+                          "ordinary", Boolean.toString(reason.obstacle().kind().isOrdinary())),
+                  reason.bytes()));
     }
     metrics.ending(exitStatus, finished);
     metrics.gauge("bytes", "Of all files, without what is only preallocated.", bytes);

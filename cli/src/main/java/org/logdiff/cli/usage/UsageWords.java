@@ -110,22 +110,18 @@ public final class UsageWords {
     directory
         .expiry()
         .filter(expiry -> expiry.nextMs().isPresent())
-        .ifPresent(
-            expiry ->
-                parts.add(
-                    Figures.bytes(expiry.nextBytes())
-                        + " goes at "
-                        + Times.readable(expiry.nextMs().getAsLong())
-                        + "."));
+        .ifPresent(expiry ->
+            parts.add(
+                Figures.bytes(expiry.nextBytes())
+                    + " goes at "
+                    + Times.readable(expiry.nextMs().getAsLong())
+                    + "."));
     directory
         .compaction()
         .filter(state -> state.nextPassMs().isPresent())
-        .ifPresent(
-            state ->
-                parts.add(
-                    "Compaction is due at "
-                        + Times.readable(state.nextPassMs().getAsLong())
-                        + "."));
+        .ifPresent(state ->
+            parts.add(
+                "Compaction is due at " + Times.readable(state.nextPassMs().getAsLong()) + "."));
     return String.join(" ", parts);
   }
 
@@ -137,23 +133,22 @@ public final class UsageWords {
           .compaction()
           .flatMap(DirectoryUsage.Compaction::records)
           .filter(read -> read.superseded() > 0)
-          .ifPresent(
-              read ->
-                  lines.add(
-                      String.format(
-                          Locale.ROOT,
-                          "%s: %s%s of %s are superseded (%s).%s",
-                          directory.name(),
-                          read.isLowerBound() ? "at least " : "",
-                          Figures.number(read.superseded()),
-                          Figures.count(read.count(), "record"),
-                          Figures.bytes(read.supersededBytes()),
-                          read.heaviest().isEmpty()
-                              ? ""
-                              : read.heaviest().stream()
-                                  .limit(3)
-                                  .map(this::weight)
-                                  .collect(Collectors.joining("; ", " The most: ", ".")))));
+          .ifPresent(read ->
+              lines.add(
+                  String.format(
+                      Locale.ROOT,
+                      "%s: %s%s of %s are superseded (%s).%s",
+                      directory.name(),
+                      read.isLowerBound() ? "at least " : "",
+                      Figures.number(read.superseded()),
+                      Figures.count(read.count(), "record"),
+                      Figures.bytes(read.supersededBytes()),
+                      read.heaviest().isEmpty()
+                          ? ""
+                          : read.heaviest().stream()
+                              .limit(3)
+                              .map(this::weight)
+                              .collect(Collectors.joining("; ", " The most: ", ".")))));
     }
     return lines;
   }
@@ -162,14 +157,12 @@ public final class UsageWords {
     String name =
         weight
             .owner()
-            .map(
-                role ->
-                    keys.of(
-                        NamedText.of(
-                            role == NamedText.Role.GROUP ? "group " : "transactional id ",
-                            new NamedText.Name(
-                                role,
-                                new String(weight.name().toArray(), StandardCharsets.UTF_8)))))
+            .map(role ->
+                keys.of(
+                    NamedText.of(
+                        role == NamedText.Role.GROUP ? "group " : "transactional id ",
+                        new NamedText.Name(
+                            role, new String(weight.name().toArray(), StandardCharsets.UTF_8)))))
             .orElseGet(() -> "key " + keys.brief(weight.name()));
     return name + ", " + Math.round(100 * weight.share()) + " %";
   }
@@ -178,14 +171,11 @@ public final class UsageWords {
   private String ifIdle() {
     List<OptionalLong> emptyMs =
         report.directories().stream()
-            .filter(
-                directory ->
-                    directory.obstacles().stream()
-                        .map(Obstacle::kind)
-                        .anyMatch(
-                            kind ->
-                                kind == Obstacle.Kind.ACTIVE_SEGMENT
-                                    || kind == Obstacle.Kind.DIRTY_RATIO))
+            .filter(directory ->
+                directory.obstacles().stream()
+                    .map(Obstacle::kind)
+                    .anyMatch(kind ->
+                        kind == Obstacle.Kind.ACTIVE_SEGMENT || kind == Obstacle.Kind.DIRTY_RATIO))
             .map(directory -> directory.expiry().map(Expiry::emptyMs).orElse(OptionalLong.empty()))
             .toList();
     if (emptyMs.isEmpty()) {

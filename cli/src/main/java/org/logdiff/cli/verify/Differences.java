@@ -188,10 +188,9 @@ final class Differences {
         && finding
             .path("candidateOffsets")
             .valueStream()
-            .anyMatch(
-                range ->
-                    range.path(0).asLong() <= offset.asLong()
-                        && offset.asLong() <= range.path(1).asLong());
+            .anyMatch(range ->
+                range.path(0).asLong() <= offset.asLong()
+                    && offset.asLong() <= range.path(1).asLong());
   }
 
   /** Another build may have left more offsets open than this one. */
@@ -201,11 +200,10 @@ final class Differences {
         && !ranges.isEmpty()
         && ranges
             .valueStream()
-            .allMatch(
-                range ->
-                    then.path("candidateOffsets")
-                        .valueStream()
-                        .anyMatch(wider -> includes(wider, range)));
+            .allMatch(range ->
+                then.path("candidateOffsets")
+                    .valueStream()
+                    .anyMatch(wider -> includes(wider, range)));
   }
 
   private static boolean includes(JsonNode wider, JsonNode range) {
@@ -247,11 +245,10 @@ final class Differences {
         .filter(element -> !dependsOnTheCopy(path, element.node()))
         // Files are listed by their paths, whose order depends on how the directories were given.
         .sorted(
-            Comparator.comparing(
-                element ->
-                    path.equals("/partitions/replicas/files")
-                        ? element.text("path").replaceFirst(".*/", "")
-                        : ""))
+            Comparator.comparing(element ->
+                path.equals("/partitions/replicas/files")
+                    ? element.text("path").replaceFirst(".*/", "")
+                    : ""))
         .toList();
   }
 
@@ -321,12 +318,11 @@ final class Differences {
   private void compareDestructiveSteps(JsonNode report, JsonNode today) {
     Collection<String> advised = destructiveSteps(today).values();
     destructiveSteps(report)
-        .forEach(
-            (pointer, step) -> {
-              if (advised.stream().noneMatch(now -> relocation.isSame(step, now))) {
-                found.add(new Problem(pointer, "today's plan does not have the step " + step));
-              }
-            });
+        .forEach((pointer, step) -> {
+          if (advised.stream().noneMatch(now -> relocation.isSame(step, now))) {
+            found.add(new Problem(pointer, "today's plan does not have the step " + step));
+          }
+        });
   }
 
   private static Map<String, String> destructiveSteps(JsonNode document) {
@@ -335,9 +331,8 @@ final class Differences {
       if (action.text("effect").equals("destroys")) {
         action
             .each("partitions")
-            .forEach(
-                partition ->
-                    steps.put(partition.pointer(), nameOf(action, partition.node().asText())));
+            .forEach(partition ->
+                steps.put(partition.pointer(), nameOf(action, partition.node().asText())));
       }
     }
     for (DocumentNode step : DocumentNode.root(document).member("plan").each("steps")) {

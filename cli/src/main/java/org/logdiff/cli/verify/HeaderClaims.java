@@ -16,19 +16,17 @@ final class HeaderClaims {
     JsonNode read = JsonTree.of(HeaderJson.of(header));
     List<String> differing = new ArrayList<>();
     read.fieldNames()
-        .forEachRemaining(
-            field -> {
-              if (read.path(field).longValue() != said.path(field).longValue()) {
-                differing.add(field);
-              }
-            });
+        .forEachRemaining(field -> {
+          if (read.path(field).longValue() != said.path(field).longValue()) {
+            differing.add(field);
+          }
+        });
     said.fieldNames()
-        .forEachRemaining(
-            field -> {
-              if (!read.has(field)) {
-                differing.add(field);
-              }
-            });
+        .forEachRemaining(field -> {
+          if (!read.has(field)) {
+            differing.add(field);
+          }
+        });
     return differing;
   }
 }

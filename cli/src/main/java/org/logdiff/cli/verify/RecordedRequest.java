@@ -270,9 +270,8 @@ final class RecordedRequest {
   /** The options with which the report's author has stated or chosen something. */
   List<String> premises() {
     return ReportRecipe.optionsOf(parser.getParseResult()).stream()
-        .filter(
-            option ->
-                !option.matches("--(show-keys|show-values|manifest|reveal|redact-topics)(=.*)?"))
+        .filter(option ->
+            !option.matches("--(show-keys|show-values|manifest|reveal|redact-topics)(=.*)?"))
         .map(option -> option.replaceFirst("=", " "))
         .toList();
   }

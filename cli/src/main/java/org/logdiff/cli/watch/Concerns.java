@@ -73,11 +73,10 @@ final class Concerns {
         "No warning can come before a loss. "
             + status
                 .forecast()
-                .map(
-                    each ->
-                        "This page shows the ISRs of "
-                            + Times.readable(each.observation().atMs())
-                            + ".")
+                .map(each ->
+                    "This page shows the ISRs of "
+                        + Times.readable(each.observation().atMs())
+                        + ".")
                 .orElse("No observation has succeeded since logdiff watch started.");
     if (failed.isPresent() || !status.stateProblem().isEmpty()) {
       List<String> reasons =

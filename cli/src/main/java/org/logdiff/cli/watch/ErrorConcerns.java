@@ -43,13 +43,12 @@ record ErrorConcerns(StateView state, PageCommands commands) {
         state.summary().errors().stream()
             .collect(Collectors.groupingBy(Situation::of, TreeMap::new, Collectors.toList()));
     return groups.entrySet().stream()
-        .map(
-            each ->
-                new Concern(
-                    Concern.Level.WRONG,
-                    headline(each.getKey(), each.getValue()),
-                    facts(each.getKey(), each.getValue()),
-                    actions(each.getKey(), each.getValue())))
+        .map(each ->
+            new Concern(
+                Concern.Level.WRONG,
+                headline(each.getKey(), each.getValue()),
+                facts(each.getKey(), each.getValue()),
+                actions(each.getKey(), each.getValue())))
         .toList();
   }
 

@@ -34,15 +34,14 @@ record StateView(
     Optional<StateView> read(long nowMs, FollowUps.Times times) throws IOException {
       Optional<ClusterState> content = file.read();
       Set<String> muted = muted();
-      return content.map(
-          state -> {
-            StateSummary summary = StateSummary.of(state, scope, limits.maxAgeMs(), muted, nowMs);
-            return new StateView(
-                summary,
-                ReplicaCounts.of(state, summary),
-                state.endedErrors(),
-                FollowUps.of(state, scope, muted, times));
-          });
+      return content.map(state -> {
+        StateSummary summary = StateSummary.of(state, scope, limits.maxAgeMs(), muted, nowMs);
+        return new StateView(
+            summary,
+            ReplicaCounts.of(state, summary),
+            state.endedErrors(),
+            FollowUps.of(state, scope, muted, times));
+      });
     }
 
     private Set<String> muted() {

@@ -74,11 +74,10 @@ final class StatusPage {
         + "."
         + status
             .forecast()
-            .map(
-                each ->
-                    " Last observed "
-                        + Figures.duration(Math.max(0, nowMs - each.observation().atMs()))
-                        + " ago.")
+            .map(each ->
+                " Last observed "
+                    + Figures.duration(Math.max(0, nowMs - each.observation().atMs()))
+                    + " ago.")
             .orElse("");
   }
 

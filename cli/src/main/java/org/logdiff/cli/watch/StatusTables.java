@@ -37,12 +37,10 @@ record StatusTables(HtmlWriter html, long nowMs, boolean isBlind) {
     }
     List<Row> rows = all.stream().limit(MOST_TOPICS).toList();
     Map<Integer, Boolean> needAttention = new TreeMap<>();
-    rows.forEach(
-        row ->
-            row.cells()
-                .forEach(
-                    (node, cell) ->
-                        needAttention.merge(node, cell.needsAttention(), Boolean::logicalOr)));
+    rows.forEach(row ->
+        row.cells()
+            .forEach((node, cell) ->
+                needAttention.merge(node, cell.needsAttention(), Boolean::logicalOr)));
     List<Integer> brokers =
         needAttention.keySet().stream()
             .sorted(Comparator.comparing(node -> !needAttention.get(node)))
@@ -100,9 +98,8 @@ record StatusTables(HtmlWriter html, long nowMs, boolean isBlind) {
         };
     List<String> counts = new ArrayList<>();
     row.standings()
-        .forEach(
-            (standing, count) ->
-                counts.add(count + " " + Names.hyphenated(standing).replace('-', ' ')));
+        .forEach((standing, count) ->
+            counts.add(count + " " + Names.hyphenated(standing).replace('-', ' ')));
     if (row.muted() > 0) {
       counts.add(row.muted() + " muted");
     }

@@ -13,9 +13,8 @@ record WatchLog(Console console) {
     console.out().println(console.printable().text(now() + " " + sentence));
     report
         .lines()
-        .forEach(
-            line ->
-                console.out().println(line.isEmpty() ? "" : "  " + console.printable().text(line)));
+        .forEach(line ->
+            console.out().println(line.isEmpty() ? "" : "  " + console.printable().text(line)));
     console.out().flush();
   }
 

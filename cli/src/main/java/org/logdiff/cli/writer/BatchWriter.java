@@ -122,12 +122,9 @@ final class BatchWriter {
       Map<String, Attempt> lastOwn = new HashMap<>();
       batch.attempts().stream()
           .filter(Attempt::isInLog)
-          .forEach(
-              each ->
-                  lastOwn.merge(
-                      each.key(),
-                      each,
-                      (one, other) -> one.offset() > other.offset() ? one : other));
+          .forEach(each ->
+              lastOwn.merge(
+                  each.key(), each, (one, other) -> one.offset() > other.offset() ? one : other));
       Map<String, Long> raced = racedKeys(lastOwn);
       if (raced.isEmpty()) {
         return;

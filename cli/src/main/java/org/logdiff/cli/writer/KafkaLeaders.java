@@ -79,11 +79,10 @@ final class KafkaLeaders implements Leaders {
     settings.putAll(given);
     settings
         .keySet()
-        .removeIf(
-            name ->
-                name.toString()
-                    .matches(
-                        "(group|transactional|transaction|interceptor|partitioner|key|value)\\..*"));
+        .removeIf(name ->
+            name.toString()
+                .matches(
+                    "(group|transactional|transaction|interceptor|partitioner|key|value)\\..*"));
     return settings;
   }
 

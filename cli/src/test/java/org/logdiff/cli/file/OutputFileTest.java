@@ -125,11 +125,10 @@ class OutputFileTest {
         IOException.class,
         () ->
             OutputFile.at(file.toString())
-                .write(
-                    out -> {
-                      out.write("half");
-                      throw new IOException("No space left on device");
-                    }));
+                .write(out -> {
+                  out.write("half");
+                  throw new IOException("No space left on device");
+                }));
     assertEquals("old", Files.readString(file));
     try (Stream<Path> files = Files.list(folder)) {
       assertEquals(List.of(file), files.toList());

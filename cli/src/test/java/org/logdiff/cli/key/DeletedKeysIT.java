@@ -226,10 +226,8 @@ class DeletedKeysIT {
     }
     while (Stream.of(STOCK, gone)
         .flatMap(topic -> read(topic).stream())
-        .anyMatch(
-            record ->
-                record.key()[0] == 'a'
-                    && (record.value() != null || record.topic().equals(gone)))) {
+        .anyMatch(record ->
+            record.key()[0] == 'a' && (record.value() != null || record.topic().equals(gone)))) {
       send(STOCK, "v", List.of("tick"));
       send(gone, "v", List.of("tick"));
     }

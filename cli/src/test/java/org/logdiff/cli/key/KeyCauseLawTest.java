@@ -120,10 +120,9 @@ class KeyCauseLawTest {
       case MAY_BE_GONE ->
           assertTrue(
               document.get("removedTombstones").findParents("upToOffset").stream()
-                  .anyMatch(
-                      each ->
-                          each.get("partition").asText().endsWith("-" + key.tombstone.partition())
-                              && each.get("upToOffset").asLong() >= key.tombstone.offset()),
+                  .anyMatch(each ->
+                      each.get("partition").asText().endsWith("-" + key.tombstone.partition())
+                          && each.get("upToOffset").asLong() >= key.tombstone.offset()),
               context);
       case "deleted" -> assertEquals(0, answer.get("advice").size(), context);
       case "no-tombstone" ->

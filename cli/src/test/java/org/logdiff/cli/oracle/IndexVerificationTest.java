@@ -274,11 +274,8 @@ class IndexVerificationTest {
   /** Whether it is an offset of the batch that ends with another. */
   private static boolean isInBatch(Path index, long offset, long last) throws IOException {
     return batches(index).stream()
-        .anyMatch(
-            b ->
-                b.header().lastOffset() == last
-                    && b.header().baseOffset() <= offset
-                    && offset <= last);
+        .anyMatch(b ->
+            b.header().lastOffset() == last && b.header().baseOffset() <= offset && offset <= last);
   }
 
   private static long base(Path index) {

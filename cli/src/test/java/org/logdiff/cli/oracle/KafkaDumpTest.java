@@ -155,11 +155,10 @@ class KafkaDumpTest {
   private static List<Path> files(Path logDir) throws IOException {
     try (Stream<Path> all = Files.walk(logDir, 2)) {
       return all.filter(Files::isRegularFile)
-          .filter(
-              file ->
-                  file.getFileName()
-                      .toString()
-                      .matches(".*\\.(log|index|timeindex|txnindex|snapshot|checkpoint)"))
+          .filter(file ->
+              file.getFileName()
+                  .toString()
+                  .matches(".*\\.(log|index|timeindex|txnindex|snapshot|checkpoint)"))
           .filter(file -> !file.getParent().equals(logDir))
           .sorted()
           .toList();

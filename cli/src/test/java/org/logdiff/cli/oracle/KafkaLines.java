@@ -158,12 +158,11 @@ final class KafkaLines {
     } else if (node.isObject()) {
       ObjectNode object = JsonNodeFactory.instance.objectNode();
       node.properties()
-          .forEach(
-              field -> {
-                if (!field.getKey().equals("unknownTaggedFields")) {
-                  object.set(field.getKey(), plain(field.getValue(), message));
-                }
-              });
+          .forEach(field -> {
+            if (!field.getKey().equals("unknownTaggedFields")) {
+              object.set(field.getKey(), plain(field.getValue(), message));
+            }
+          });
       return object;
     } else if (node.isArray()) {
       ArrayNode array = JsonNodeFactory.instance.arrayNode();

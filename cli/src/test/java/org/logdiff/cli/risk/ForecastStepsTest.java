@@ -54,10 +54,8 @@ class ForecastStepsTest {
     install("kafka-configs.sh", "");
     List<OutagePlanner.Observed> endangered =
         Stream.of(partitions)
-            .map(
-                each ->
-                    new OutagePlanner.Observed(
-                        each, null, Placement.UNKNOWN.underStrimzi(), Map.of()))
+            .map(each ->
+                new OutagePlanner.Observed(each, null, Placement.UNKNOWN.underStrimzi(), Map.of()))
             .toList();
     List<Action> actions = OutagePlanner.resultOf("", endangered, List.of()).plan().actions();
     Observation observation =

@@ -133,11 +133,10 @@ class ScriptStepTest {
   void aListMayHaveTheDecodedKeys(boolean isLong) throws IOException {
     List<String> keys =
         IntStream.rangeClosed(1, 4)
-            .mapToObj(
-                each ->
-                    isLong
-                        ? "\0".repeat(7) + (char) each
-                        : "{\"schema\":{\"type\":\"struct\"},\"payload\":{\"id\":" + each + "}}")
+            .mapToObj(each ->
+                isLong
+                    ? "\0".repeat(7) + (char) each
+                    : "{\"schema\":{\"type\":\"struct\"},\"payload\":{\"id\":" + each + "}}")
             .toList();
     topic.save(List.of(keys.get(0), keys.get(3)), keys.subList(1, 3));
     assertSays(topic.blankTable(), isLong ? ",2," : "\"\"id\"\":2");

@@ -38,11 +38,12 @@ import org.logdiff.samples.Effort;
 class StructuredKeysTest {
   private static final String ENVELOPE =
       """
-    {"schema":{"type":"struct","fields":[{"type":"int32","field":"order_id"},{"type":"string","field":"sku"},\
-    {"type":"int32","name":"io.debezium.time.Date","field":"day"},\
-    {"type":"int64","name":"io.debezium.time.MicroTimestamp","field":"at"},\
-    {"type":"bytes","name":"org.apache.kafka.connect.data.Decimal","parameters":{"scale":"2"},"field":"price"}]},\
-    "payload":{"order_id":%d,"sku":"S-%1$d","day":%d,"at":%d,"price":"BOI="}}""";
+      {"schema":{"type":"struct","fields":[{"type":"int32","field":"order_id"},{"type":"string","field":"sku"},\
+      {"type":"int32","name":"io.debezium.time.Date","field":"day"},\
+      {"type":"int64","name":"io.debezium.time.MicroTimestamp","field":"at"},\
+      {"type":"bytes","name":"org.apache.kafka.connect.data.Decimal","parameters":{"scale":"2"},"field":"price"}]},\
+      "payload":{"order_id":%d,"sku":"S-%1$d","day":%d,"at":%d,"price":"BOI="}}\
+      """;
   private static final List<String> HEAD = List.of("order_id", "sku", "day", "at", "price");
   private static final int KEPT = 7;
   private static final int DELETED = 8;
@@ -240,8 +241,9 @@ class StructuredKeysTest {
     assertDecidedWith(
         "1.avsc",
         """
-    {"type":"record","name":"Key","fields":[{"name":"id","type":"int"},
-    {"name":"day","type":{"type":"int","connect.name":"io.debezium.time.Date"}}]}""",
+        {"type":"record","name":"Key","fields":[{"name":"id","type":"int"},
+        {"name":"day","type":{"type":"int","connect.name":"io.debezium.time.Date"}}]}\
+        """,
         list("DAY,ID", id -> LocalDate.ofEpochDay(id) + "," + id));
   }
 
@@ -260,9 +262,10 @@ class StructuredKeysTest {
     assertDecidedWith(
         "1.avsc",
         """
-    {"type":"record","name":"Key","fields":[
-    {"name":"price","type":["null",{"type":"bytes","logicalType":"decimal","precision":4,"scale":2}]},
-    {"name":"at","type":{"type":"long","logicalType":"timestamp-millis"}}]}""",
+        {"type":"record","name":"Key","fields":[
+        {"name":"price","type":["null",{"type":"bytes","logicalType":"decimal","precision":4,"scale":2}]},
+        {"name":"at","type":{"type":"long","logicalType":"timestamp-millis"}}]}\
+        """,
         list("At;Price", id -> "1970-01-01 01:00:00.01+01;0." + id));
   }
 
@@ -272,8 +275,9 @@ class StructuredKeysTest {
     assertDecidedWith(
         "1.proto",
         """
-    syntax = "proto3"; import "google/protobuf/timestamp.proto";
-    message Key { int64 order_id = 1; google.protobuf.Timestamp at = 2; int32 day = 3; }""",
+        syntax = "proto3"; import "google/protobuf/timestamp.proto";
+        message Key { int64 order_id = 1; google.protobuf.Timestamp at = 2; int32 day = 3; }\
+        """,
         list("at,day,ORDER_ID", id -> "1970-01-01 00:01:00,1970-01-03," + (id + 1) + ".0"));
   }
 
@@ -294,10 +298,9 @@ class StructuredKeysTest {
     String text = "<c r=\"%s\" t=\"inlineStr\"><is><t>%s</t></is></c>";
     String rows =
         IntStream.rangeClosed(0, KEPT)
-            .mapToObj(
-                id ->
-                    "<row r=\"%d\"><c r=\"A%1$d\"><v>2.00000%dE7</v></c><c r=\"B%1$d\"><v>%d</v></c><c r=\"XFD%1$d\"/></row>"
-                        .formatted(id + 2, id, 46063 + id))
+            .mapToObj(id ->
+                "<row r=\"%d\"><c r=\"A%1$d\"><v>2.00000%dE7</v></c><c r=\"B%1$d\"><v>%d</v></c><c r=\"XFD%1$d\"/></row>"
+                    .formatted(id + 2, id, 46063 + id))
             .collect(
                 Collectors.joining(
                     "",

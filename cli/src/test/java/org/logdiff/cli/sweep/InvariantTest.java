@@ -477,11 +477,10 @@ class InvariantTest {
       edit(
           logDir.resolve(name),
           entries ->
-              entries.map(
-                  line ->
-                      line.startsWith("foo 0 ")
-                          ? "foo 0 " + Math.min(end, Long.parseLong(line.substring(6)))
-                          : line));
+              entries.map(line ->
+                  line.startsWith("foo 0 ")
+                      ? "foo 0 " + Math.min(end, Long.parseLong(line.substring(6)))
+                      : line));
     }
   }
 

@@ -179,10 +179,9 @@ class SweepTest {
     lost.removeIf(offset -> isNamed(offset, answer.json(), command, mishap.partition()));
     List<Long> foreign =
         answer.records().entrySet().stream()
-            .filter(
-                record ->
-                    subject.served().values().stream()
-                        .noneMatch(served -> served.entrySet().contains(record)))
+            .filter(record ->
+                subject.served().values().stream()
+                    .noneMatch(served -> served.entrySet().contains(record)))
             .map(Map.Entry::getKey)
             .toList();
     if (!lost.isEmpty() || !foreign.isEmpty()) {
@@ -205,14 +204,13 @@ class SweepTest {
     if (IS_COMPACTED.get(mishap.sample())) {
       Map<String, Long> latestBefore = latest(before);
       Map<String, Long> latestAfter = latest(after);
-      lost.removeIf(
-          offset -> {
-            Served record = before.get(offset);
-            Long now = latestAfter.get(record.key());
-            return latestBefore.get(record.key()) > offset
-                || (now != null && now > offset)
-                || (record.value() == null && (now == null || after.get(now).value() == null));
-          });
+      lost.removeIf(offset -> {
+        Served record = before.get(offset);
+        Long now = latestAfter.get(record.key());
+        return latestBefore.get(record.key()) > offset
+            || (now != null && now > offset)
+            || (record.value() == null && (now == null || after.get(now).value() == null));
+      });
     }
     return lost;
   }
@@ -296,12 +294,11 @@ class SweepTest {
         && start.json().findParents("segments").stream()
             .filter(log -> log.path("partition").asText().equals(mishap.partition()))
             .flatMap(log -> log.path("segments").valueStream())
-            .anyMatch(
-                segment ->
-                    segment.path("recovered").asBoolean()
-                        && mishap
-                            .file()
-                            .startsWith("%020d.".formatted(segment.path("baseOffset").asLong())));
+            .anyMatch(segment ->
+                segment.path("recovered").asBoolean()
+                    && mishap
+                        .file()
+                        .startsWith("%020d.".formatted(segment.path("baseOffset").asLong())));
   }
 
   @Test

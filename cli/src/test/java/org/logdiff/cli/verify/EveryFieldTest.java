@@ -150,10 +150,9 @@ class EveryFieldTest {
     Set<String> paths = new HashSet<>();
     return fields.stream()
         .skip(1)
-        .filter(
-            field ->
-                Effort.of(0, 1) == 1
-                    || paths.add(field.path() + report.at(field.pointer()).getNodeType()))
+        .filter(field ->
+            Effort.of(0, 1) == 1
+                || paths.add(field.path() + report.at(field.pointer()).getNodeType()))
         .toList();
   }
 

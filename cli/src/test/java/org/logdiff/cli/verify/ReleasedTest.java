@@ -222,13 +222,9 @@ class ReleasedTest {
     }
     released
         .properties()
-        .forEach(
-            field ->
-                assertKept(
-                    at + "/" + field.getKey(),
-                    field.getValue(),
-                    today.path(field.getKey()),
-                    schema));
+        .forEach(field ->
+            assertKept(
+                at + "/" + field.getKey(), field.getValue(), today.path(field.getKey()), schema));
     for (int i = 0; released.isArray() && i < released.size(); i++) {
       assertKept(at + "/" + i, released.get(i), today.path(i), schema);
     }
@@ -484,20 +480,19 @@ class ReleasedTest {
   /** A log that has exactly the records of an export. */
   private static List<ConsumerRecord<byte[], byte[]>> servedAsIn(Path export) throws IOException {
     return documents(Files.readString(export)).stream()
-        .map(
-            line ->
-                new ConsumerRecord<>(
-                    "foo",
-                    0,
-                    line.get("offset").asLong(),
-                    line.get("timestamp").asLong(),
-                    TimestampType.CREATE_TIME,
-                    0,
-                    0,
-                    bytes(line.get("key")),
-                    bytes(line.get("value")),
-                    new RecordHeaders(),
-                    Optional.of(0)))
+        .map(line ->
+            new ConsumerRecord<>(
+                "foo",
+                0,
+                line.get("offset").asLong(),
+                line.get("timestamp").asLong(),
+                TimestampType.CREATE_TIME,
+                0,
+                0,
+                bytes(line.get("key")),
+                bytes(line.get("value")),
+                new RecordHeaders(),
+                Optional.of(0)))
         .toList();
   }
 
@@ -526,13 +521,10 @@ class ReleasedTest {
     assertEquals(
         List.of("2 color=green", "3 user-17=anna@example.org"),
         records.stream()
-            .map(
-                line ->
-                    "%s %s=%s"
-                        .formatted(
-                            line.get("offset"),
-                            line.get("key").asText(),
-                            line.get("value").asText()))
+            .map(line ->
+                "%s %s=%s"
+                    .formatted(
+                        line.get("offset"), line.get("key").asText(), line.get("value").asText()))
             .toList());
   }
 

@@ -84,12 +84,11 @@ class KeyWriterTest {
       Runnable producer = () -> act(both, random);
       raced.whileWaiting = producer;
       for (int i = 0; i < 4; i++) {
-        raced.beforeSend.add(
-            () -> {
-              producer.run();
-              producer.run();
-              mayBreakOff(random);
-            });
+        raced.beforeSend.add(() -> {
+          producer.run();
+          producer.run();
+          mayBreakOff(random);
+        });
       }
       raced.afterAppend =
           (topic, message) -> {

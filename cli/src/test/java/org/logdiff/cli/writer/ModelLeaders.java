@@ -89,10 +89,9 @@ public final class ModelLeaders implements Leaders {
 
   void endTransactions(Fate fate) {
     logs.values()
-        .forEach(
-            log ->
-                log.replaceAll(
-                    each -> each.fate() == Fate.OPEN ? new Entry(each.message(), fate) : each));
+        .forEach(log ->
+            log.replaceAll(
+                each -> each.fate() == Fate.OPEN ? new Entry(each.message(), fate) : each));
   }
 
   /** What a consumer's store has, by escaped keys. */

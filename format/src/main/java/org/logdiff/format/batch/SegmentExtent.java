@@ -45,13 +45,12 @@ public record SegmentExtent(
         .map(entry -> baseOffset + entry.relativeOffset())
         .filter(offset -> isBeyond(offset, nextOffset))
         .map(offset -> named(offset, ".timeindex"))
-        .or(
-            () ->
-                lastIndexed
-                    .filter(entry -> entry.position() >= endPosition)
-                    .map(entry -> baseOffset + entry.relativeOffset())
-                    .filter(offset -> isBeyond(offset, nextOffset))
-                    .map(offset -> named(offset, ".index")));
+        .or(() ->
+            lastIndexed
+                .filter(entry -> entry.position() >= endPosition)
+                .map(entry -> baseOffset + entry.relativeOffset())
+                .filter(offset -> isBeyond(offset, nextOffset))
+                .map(offset -> named(offset, ".index")));
   }
 
   private boolean isBeyond(long offset, long nextOffset) {

@@ -55,11 +55,10 @@ final class StandInTable {
       }
       return unpacking
           .unpack(view, real(source))
-          .map(
-              found ->
-                  put(
-                      new StandIn(
-                          key, absolute(source), found.path(), found.trouble(), found.remarks())));
+          .map(found ->
+              put(
+                  new StandIn(
+                      key, absolute(source), found.path(), found.trouble(), found.remarks())));
     }
   }
 

@@ -326,19 +326,18 @@ final class MetadataBodyReader {
     long brokerEpoch = in.int64("brokerEpoch");
     byte[] changes = new byte[2];
     LogDirTags logDirs = new LogDirTags(version, 2, 2);
-    tags(
-        (tag, value) -> {
-          if (tag == 0) {
-            changes[0] = value.int8("fenced");
-          } else if (tag == 1 && version < 1) {
-            value.rejectTag(tag, version);
-          } else if (tag == 1) {
-            changes[1] = value.int8("inControlledShutdown");
-          } else {
-            return logDirs.read(tag, value);
-          }
-          return true;
-        });
+    tags((tag, value) -> {
+      if (tag == 0) {
+        changes[0] = value.int8("fenced");
+      } else if (tag == 1 && version < 1) {
+        value.rejectTag(tag, version);
+      } else if (tag == 1) {
+        changes[1] = value.int8("inControlledShutdown");
+      } else {
+        return logDirs.read(tag, value);
+      }
+      return true;
+    });
     return new MetadataBody.BrokerRegistrationChange(
         brokerId, brokerEpoch, changes[0], changes[1], logDirs.logDirs, logDirs.cordonedLogDirs);
   }
@@ -358,14 +357,13 @@ final class MetadataBodyReader {
   /** The one field of a begin or an abort, tag 0. */
   private Optional<String> taggedText() {
     List<String> text = new ArrayList<>();
-    tags(
-        (tag, value) -> {
-          if (tag != 0) {
-            return false;
-          }
-          value.compactNullableString("text").ifPresent(text::add);
-          return true;
-        });
+    tags((tag, value) -> {
+      if (tag != 0) {
+        return false;
+      }
+      value.compactNullableString("text").ifPresent(text::add);
+      return true;
+    });
     return text.stream().findFirst();
   }
 }

@@ -201,10 +201,8 @@ final class MessageReader {
     MessageValue wanted = new MessageValue.Text(embedding.conditionText());
     return embedding.conditionField() == null
         || outermost.stream()
-            .anyMatch(
-                entry ->
-                    entry.name().equals(embedding.conditionField())
-                        && entry.value().equals(wanted));
+            .anyMatch(entry ->
+                entry.name().equals(embedding.conditionField()) && entry.value().equals(wanted));
   }
 
   /**

@@ -42,15 +42,11 @@ public final class MarkedNames {
 
   private static String resolved(String marked, Naming naming) {
     return MARK.matcher(marked)
-        .replaceAll(
-            mark ->
-                Matcher.quoteReplacement(
-                    naming.of(
-                        kindOf(mark.group(1)),
-                        mark.group(2)
-                            .replace("%7D", "}")
-                            .replace("%7B", "{")
-                            .replace("%25", "%"))));
+        .replaceAll(mark ->
+            Matcher.quoteReplacement(
+                naming.of(
+                    kindOf(mark.group(1)),
+                    mark.group(2).replace("%7D", "}").replace("%7B", "{").replace("%25", "%"))));
   }
 
   /** A later release may know more kinds. */

@@ -65,12 +65,11 @@ class HeaderCursorTest {
 
   private static List<Place> places(List<Span> spans) {
     return spans.stream()
-        .map(
-            s ->
-                new Place(
-                    s.position(),
-                    s.length(),
-                    s instanceof Span.Batch batch ? batch.header().lastOffset() : -1))
+        .map(s ->
+            new Place(
+                s.position(),
+                s.length(),
+                s instanceof Span.Batch batch ? batch.header().lastOffset() : -1))
         .toList();
   }
 

@@ -146,13 +146,12 @@ class OffsetIndexLookupTest {
               OffsetIndexLookup.open(EvidenceView.shared(), write(mutant))) {
             for (int offset : new int[] {0, 6, 500, 945, 980, 100_000, Integer.MAX_VALUE}) {
               Optional<OffsetIndexEntry> floor = lookup.floor(offset);
-              floor.ifPresent(
-                  entry -> {
-                    assertTrue(entry.relativeOffset() <= offset);
-                    assertTrue(entry.relativeOffset() >= 0 && entry.position() >= 0);
-                    assertTrue(
-                        OffsetIndex.decode(mutant).value().orElseThrow().entries().contains(entry));
-                  });
+              floor.ifPresent(entry -> {
+                assertTrue(entry.relativeOffset() <= offset);
+                assertTrue(entry.relativeOffset() >= 0 && entry.position() >= 0);
+                assertTrue(
+                    OffsetIndex.decode(mutant).value().orElseThrow().entries().contains(entry));
+              });
             }
           } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -55,11 +55,10 @@ class MetadataRecordTest {
 
   static Stream<Arguments> versions() {
     return DECODED.stream()
-        .flatMap(
-            type ->
-                Stream.iterate((int) type.lowestSupportedVersion(), version -> version + 1)
-                    .limit(type.highestSupportedVersion() + 1L)
-                    .map(version -> Arguments.of(type, version)));
+        .flatMap(type ->
+            Stream.iterate((int) type.lowestSupportedVersion(), version -> version + 1)
+                .limit(type.highestSupportedVersion() + 1L)
+                .map(version -> Arguments.of(type, version)));
   }
 
   @Test

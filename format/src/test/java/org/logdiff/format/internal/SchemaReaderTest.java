@@ -97,11 +97,10 @@ class SchemaReaderTest {
     int[] known = new int[1];
     SchemaReader in = reader();
     List<UnknownTaggedField> unknown =
-        in.taggedFields(
-            (tag, value) -> {
-              known[0] = tag == 1 ? value.int32("known") : known[0];
-              return tag == 1;
-            });
+        in.taggedFields((tag, value) -> {
+          known[0] = tag == 1 ? value.int32("known") : known[0];
+          return tag == 1;
+        });
     assertTrue(in.isIntact());
     assertEquals(5, known[0]);
     assertEquals(List.of(new UnknownTaggedField(900, Bytes.copyOf(new byte[] {1, 2}))), unknown);

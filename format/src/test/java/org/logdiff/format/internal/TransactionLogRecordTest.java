@@ -140,11 +140,10 @@ class TransactionLogRecordTest {
     if (value.transactionPartitions() != null) {
       value
           .transactionPartitions()
-          .forEach(
-              topic ->
-                  topic
-                      .partitionIds()
-                      .forEach(id -> partitions.add(new TopicPartition(topic.topic(), id))));
+          .forEach(topic ->
+              topic
+                  .partitionIds()
+                  .forEach(id -> partitions.add(new TopicPartition(topic.topic(), id))));
     }
     return partitions;
   }
@@ -182,11 +181,10 @@ class TransactionLogRecordTest {
           bytes,
           mutant ->
               state(mutant)
-                  .ifPresent(
-                      ours -> {
-                        intact[0]++;
-                        assertSame(kafka(mutant), ours.valueVersion(), ours);
-                      }));
+                  .ifPresent(ours -> {
+                    intact[0]++;
+                    assertSame(kafka(mutant), ours.valueVersion(), ours);
+                  }));
     }
     assertTrue(intact[0] > 1_000, "most flips change a number only");
   }

@@ -77,65 +77,61 @@ class GeneratedMessagesTest {
 
   @TestFactory
   List<DynamicTest> areReadAsKafkaShowsThem() {
-    return each(
-        (kind, random) -> {
-          for (int i = 0; i < ROUNDS; i++) {
-            Message message = kind.random(random);
-            String theirs = MAPPER.writeValueAsString(kind.shownByKafka(message));
-            MessageReading.Read read = kind.read(written(message, kind.version()));
-            assertEquals(Optional.empty(), read.damage());
-            assertEquals(theirs, MAPPER.writeValueAsString(ReadingJson.of(read.fields())));
-          }
-        });
+    return each((kind, random) -> {
+      for (int i = 0; i < ROUNDS; i++) {
+        Message message = kind.random(random);
+        String theirs = MAPPER.writeValueAsString(kind.shownByKafka(message));
+        MessageReading.Read read = kind.read(written(message, kind.version()));
+        assertEquals(Optional.empty(), read.damage());
+        assertEquals(theirs, MAPPER.writeValueAsString(ReadingJson.of(read.fields())));
+      }
+    });
   }
 
   @TestFactory
   List<DynamicTest> keepTagsOfLaterReleases() {
-    return each(
-        (kind, random) -> {
-          if (!kind.isFlexible()) {
-            return;
-          }
-          Message message = kind.random(random);
-          RandomMessage.addUnknownTag(message, UNKNOWN_TAG, new byte[] {1, 2, 3});
-          MessageReading.Read read = kind.read(written(message, kind.version()));
-          assertEquals(Optional.empty(), read.damage());
-          assertEquals(
-              List.of(new UnknownTaggedField(UNKNOWN_TAG, Bytes.copyOf(new byte[] {1, 2, 3}))),
-              read.fields().unknownTaggedFields());
-        });
+    return each((kind, random) -> {
+      if (!kind.isFlexible()) {
+        return;
+      }
+      Message message = kind.random(random);
+      RandomMessage.addUnknownTag(message, UNKNOWN_TAG, new byte[] {1, 2, 3});
+      MessageReading.Read read = kind.read(written(message, kind.version()));
+      assertEquals(Optional.empty(), read.damage());
+      assertEquals(
+          List.of(new UnknownTaggedField(UNKNOWN_TAG, Bytes.copyOf(new byte[] {1, 2, 3}))),
+          read.fields().unknownTaggedFields());
+    });
   }
 
   @TestFactory
   List<DynamicTest> areReadUpToWhereTheyAreCutOff() {
-    return each(
-        (kind, random) -> {
-          byte[] whole = written(kind.random(random), kind.version());
-          String shown = MAPPER.writeValueAsString(ReadingJson.of(kind.read(whole).fields()));
-          for (int length = 0; length < whole.length; length++) {
-            MessageReading.Read read = kind.read(java.util.Arrays.copyOf(whole, length));
-            assertTrue(read.damage().isPresent(), "cut to " + length);
-            assertTrue(read.damage().get().position() <= length);
-            for (MessageValue.Entry entry : read.fields().fields()) {
-              assertTrue(shown.contains('"' + entry.name() + '"'), entry.name());
-            }
-          }
-        });
+    return each((kind, random) -> {
+      byte[] whole = written(kind.random(random), kind.version());
+      String shown = MAPPER.writeValueAsString(ReadingJson.of(kind.read(whole).fields()));
+      for (int length = 0; length < whole.length; length++) {
+        MessageReading.Read read = kind.read(java.util.Arrays.copyOf(whole, length));
+        assertTrue(read.damage().isPresent(), "cut to " + length);
+        assertTrue(read.damage().get().position() <= length);
+        for (MessageValue.Entry entry : read.fields().fields()) {
+          assertTrue(shown.contains('"' + entry.name() + '"'), entry.name());
+        }
+      }
+    });
   }
 
   @TestFactory
   List<DynamicTest> surviveAnyBytes() {
-    return each(
-        (kind, random) -> {
-          byte[] bytes = written(kind.random(random), kind.version());
-          for (int i = 0; i < 200 && bytes.length > 0; i++) {
-            byte[] broken = bytes.clone();
-            broken[random.nextInt(broken.length)] = (byte) random.nextInt();
-            MessageReading.Read read = kind.read(broken);
-            Optional<Damage> damage = read.damage();
-            damage.ifPresent(d -> assertTrue(d.position() >= 0 && d.position() <= broken.length));
-          }
-        });
+    return each((kind, random) -> {
+      byte[] bytes = written(kind.random(random), kind.version());
+      for (int i = 0; i < 200 && bytes.length > 0; i++) {
+        byte[] broken = bytes.clone();
+        broken[random.nextInt(broken.length)] = (byte) random.nextInt();
+        MessageReading.Read read = kind.read(broken);
+        Optional<Damage> damage = read.damage();
+        damage.ifPresent(d -> assertTrue(d.position() >= 0 && d.position() <= broken.length));
+      }
+    });
   }
 
   private static byte[] written(Message message, int version) {

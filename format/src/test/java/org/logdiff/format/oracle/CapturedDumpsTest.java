@@ -35,20 +35,17 @@ class CapturedDumpsTest {
   @TestFactory
   List<DynamicTest> dumpsOfTheSamples() throws IOException {
     return DataDirectories.captured().stream()
-        .map(
-            sample ->
-                DynamicTest.dynamicTest(
-                    sample.getFileName().toString(), () -> assertTrue(compareAll(sample) > 0)))
+        .map(sample ->
+            DynamicTest.dynamicTest(
+                sample.getFileName().toString(), () -> assertTrue(compareAll(sample) > 0)))
         .toList();
   }
 
   @TestFactory
   List<DynamicTest> dumpsOfTheCorpus() throws IOException {
     return Corpus.unpackAll(temporary).stream()
-        .map(
-            captured ->
-                DynamicTest.dynamicTest(
-                    captured.getFileName().toString(), () -> compareAll(captured)))
+        .map(captured ->
+            DynamicTest.dynamicTest(captured.getFileName().toString(), () -> compareAll(captured)))
         .toList();
   }
 
@@ -123,15 +120,14 @@ class CapturedDumpsTest {
 
   private static List<String> transactionIndex(Path file) throws IOException {
     return TransactionIndex.read(file).value().orElseThrow().entries().stream()
-        .map(
-            entry ->
-                "version: %d producerId: %d firstOffset: %d lastOffset: %d lastStableOffset: %d"
-                    .formatted(
-                        entry.version(),
-                        entry.producerId(),
-                        entry.firstOffset(),
-                        entry.lastOffset(),
-                        entry.lastStableOffset()))
+        .map(entry ->
+            "version: %d producerId: %d firstOffset: %d lastOffset: %d lastStableOffset: %d"
+                .formatted(
+                    entry.version(),
+                    entry.producerId(),
+                    entry.firstOffset(),
+                    entry.lastOffset(),
+                    entry.lastStableOffset()))
         .toList();
   }
 

@@ -24,32 +24,30 @@ class CapturedLogsTest {
   @TestFactory
   List<DynamicTest> logsOfTheSamples() throws IOException {
     return DataDirectories.captured().stream()
-        .map(
-            sample ->
-                DynamicTest.dynamicTest(
-                    sample.getFileName().toString(),
-                    () -> {
-                      SegmentOracle.Compared compared = compareAll(sample);
-                      assertTrue(compared.records() > 0);
-                      boolean isOld = isBefore3(sample);
-                      assertEquals(!isOld, compared.controlRecords() > 0);
-                      assertEquals(isOld, compared.legacyMessages() > 0);
-                    }))
+        .map(sample ->
+            DynamicTest.dynamicTest(
+                sample.getFileName().toString(),
+                () -> {
+                  SegmentOracle.Compared compared = compareAll(sample);
+                  assertTrue(compared.records() > 0);
+                  boolean isOld = isBefore3(sample);
+                  assertEquals(!isOld, compared.controlRecords() > 0);
+                  assertEquals(isOld, compared.legacyMessages() > 0);
+                }))
         .toList();
   }
 
   @TestFactory
   List<DynamicTest> logsOfTheCorpus() throws IOException {
     return Corpus.unpackAll(temporary).stream()
-        .map(
-            captured ->
-                DynamicTest.dynamicTest(
-                    captured.getFileName().toString(),
-                    () -> {
-                      SegmentOracle.Compared compared = compareAll(captured);
-                      assertTrue(compared.records() > 0);
-                      assertEquals(captured.endsWith(LEGACY), compared.legacyMessages() > 0);
-                    }))
+        .map(captured ->
+            DynamicTest.dynamicTest(
+                captured.getFileName().toString(),
+                () -> {
+                  SegmentOracle.Compared compared = compareAll(captured);
+                  assertTrue(compared.records() > 0);
+                  assertEquals(captured.endsWith(LEGACY), compared.legacyMessages() > 0);
+                }))
         .toList();
   }
 

@@ -117,14 +117,13 @@ final class KafkaOracle {
             baseOffset, copy(file).toFile())) {
       List<AbortedTxn> expected =
           theirs.allAbortedTxns().stream()
-              .map(
-                  txn ->
-                      new AbortedTxn(
-                          (short) 0,
-                          txn.producerId(),
-                          txn.firstOffset(),
-                          txn.lastOffset(),
-                          txn.lastStableOffset()))
+              .map(txn ->
+                  new AbortedTxn(
+                      (short) 0,
+                      txn.producerId(),
+                      txn.firstOffset(),
+                      txn.lastOffset(),
+                      txn.lastStableOffset()))
               .toList();
       assertEquals(expected, ours.entries());
       assertEquals(List.of(), ours.unrecognised());
@@ -145,17 +144,16 @@ final class KafkaOracle {
     assertEquals(theirs.crc(), ours.crc());
     assertEquals(
         theirs.producerEntries().stream()
-            .map(
-                entry ->
-                    new ProducerEntry(
-                        entry.producerId(),
-                        entry.epoch(),
-                        entry.lastSequence(),
-                        entry.lastOffset(),
-                        entry.offsetDelta(),
-                        entry.timestamp(),
-                        entry.coordinatorEpoch(),
-                        entry.currentTxnFirstOffset()))
+            .map(entry ->
+                new ProducerEntry(
+                    entry.producerId(),
+                    entry.epoch(),
+                    entry.lastSequence(),
+                    entry.lastOffset(),
+                    entry.offsetDelta(),
+                    entry.timestamp(),
+                    entry.coordinatorEpoch(),
+                    entry.currentTxnFirstOffset()))
             .toList(),
         ours.producerEntries());
   }
@@ -179,9 +177,8 @@ final class KafkaOracle {
     SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
     new OffsetCheckpointFile(copy.toFile(), new LogDirFailureChannel(1))
         .read()
-        .forEach(
-            (partition, offset) ->
-                offsets.put(new TopicPartition(partition.topic(), partition.partition()), offset));
+        .forEach((partition, offset) ->
+            offsets.put(new TopicPartition(partition.topic(), partition.partition()), offset));
     return offsets;
   }
 

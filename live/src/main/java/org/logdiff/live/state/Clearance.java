@@ -118,14 +118,13 @@ record Clearance(
     }
     return found.stream()
         .filter(each -> each.canBeCopied() && each.blamesSameAs(old))
-        .anyMatch(
-            each ->
-                old.isOfProbe()
-                    ? each.lack().isMarker()
-                    : old.symptoms().isEmpty()
-                        ? !Collections.disjoint(each.members(), old.members())
-                            || keepsCorrectReplica(old)
-                        : !each.symptoms().isEmpty());
+        .anyMatch(each ->
+            old.isOfProbe()
+                ? each.lack().isMarker()
+                : old.symptoms().isEmpty()
+                    ? !Collections.disjoint(each.members(), old.members())
+                        || keepsCorrectReplica(old)
+                    : !each.symptoms().isEmpty());
   }
 
   /** The periods from the one in which a loss was last found; none if they are forgotten. */

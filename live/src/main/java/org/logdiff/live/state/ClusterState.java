@@ -77,22 +77,20 @@ public final class ClusterState {
             .map(each -> each.name().topic())
             .collect(Collectors.toSet());
     Map<String, String> ids = new HashMap<>();
-    partitions.forEach(
-        (name, state) -> {
-          if (!shown.contains(name.topic()) && isMissed(state, observation.atMs())) {
-            ids.put(name.topic(), state.history().topicId());
-          }
-        });
+    partitions.forEach((name, state) -> {
+      if (!shown.contains(name.topic()) && isMissed(state, observation.atMs())) {
+        ids.put(name.topic(), state.history().topicId());
+      }
+    });
     return ids;
   }
 
   /** Their findings are kept, in case a broker with outdated metadata was wrong about a topic. */
   void markDeleted(Set<String> topics, long atMs) {
-    partitions.replaceAll(
-        (name, state) ->
-            topics.contains(name.topic()) && isMissed(state, atMs)
-                ? deleted(name, state, atMs)
-                : state);
+    partitions.replaceAll((name, state) ->
+        topics.contains(name.topic()) && isMissed(state, atMs)
+            ? deleted(name, state, atMs)
+            : state);
   }
 
   private PartitionState deleted(TopicPartition name, PartitionState state, long atMs) {
@@ -107,16 +105,15 @@ public final class ClusterState {
    */
   Map<Integer, List<LeftLog>> leftLogs() {
     Map<Integer, List<LeftLog>> byNode = new TreeMap<>();
-    partitions.forEach(
-        (name, state) -> {
-          if (state.presence() != Presence.DELETED && state.presence() != Presence.HIDDEN) {
-            for (int node : state.brokersWithLeftLogs()) {
-              byNode
-                  .computeIfAbsent(node, any -> new ArrayList<>())
-                  .add(new LeftLog(name, wasRemovedWhileInSync(state.history().periods(), node)));
-            }
-          }
-        });
+    partitions.forEach((name, state) -> {
+      if (state.presence() != Presence.DELETED && state.presence() != Presence.HIDDEN) {
+        for (int node : state.brokersWithLeftLogs()) {
+          byNode
+              .computeIfAbsent(node, any -> new ArrayList<>())
+              .add(new LeftLog(name, wasRemovedWhileInSync(state.history().periods(), node)));
+        }
+      }
+    });
     return byNode;
   }
 
@@ -140,12 +137,11 @@ public final class ClusterState {
             state.with(
                 state
                     .verdict()
-                    .withEach(
-                        each ->
-                            each.isLeftOnBroker(state.history().last().replicas())
-                                    && each.node().getAsInt() == node
-                                ? each.withTimes(each.firstFoundAtMs(), atMs)
-                                : each)));
+                    .withEach(each ->
+                        each.isLeftOnBroker(state.history().last().replicas())
+                                && each.node().getAsInt() == node
+                            ? each.withTimes(each.firstFoundAtMs(), atMs)
+                            : each)));
   }
 
   void watchedAt(long atMs) {
@@ -199,20 +195,17 @@ public final class ClusterState {
     Map<String, Observation.Partition> ofTopics = new HashMap<>();
     Stream.concat(observation.partitions().stream(), observation.others().stream())
         .forEach(each -> ofTopics.putIfAbsent(each.name().topic(), each));
-    partitions.replaceAll(
-        (name, state) ->
-            !shown.contains(name) && isMissed(state, observation.atMs())
-                ? missing(name, state, ofTopics.get(name.topic()), observation)
-                : state);
+    partitions.replaceAll((name, state) ->
+        !shown.contains(name) && isMissed(state, observation.atMs())
+            ? missing(name, state, ofTopics.get(name.topic()), observation)
+            : state);
     shownTopics = ShownTopics.of(observation);
     uncompactedTopics.add(observation);
     partitions
         .values()
-        .removeIf(
-            state ->
-                observation.atMs() - state.history().last().lastMs() > FORGET_AFTER_MS
-                    && (state.presence() == Presence.DELETED
-                        || !state.verdict().hasErrors(Set.of())));
+        .removeIf(state ->
+            observation.atMs() - state.history().last().lastMs() > FORGET_AFTER_MS
+                && (state.presence() == Presence.DELETED || !state.verdict().hasErrors(Set.of())));
   }
 
   /**
@@ -331,11 +324,10 @@ public final class ClusterState {
     StoredVerdict verdict =
         before
             .verdict()
-            .withEach(
-                each ->
-                    each.node().stream().anyMatch(history.last().replicas()::contains)
-                        ? each.withTimes(each.firstFoundAtMs(), StoredVerdict.NEVER)
-                        : each);
+            .withEach(each ->
+                each.node().stream().anyMatch(history.last().replicas()::contains)
+                    ? each.withTimes(each.firstFoundAtMs(), StoredVerdict.NEVER)
+                    : each);
     return before
         .with(verdict)
         .with(before.lastSettings().then(last, history))

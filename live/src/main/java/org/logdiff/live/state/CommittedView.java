@@ -86,9 +86,8 @@ final class CommittedView {
         ControlRecord.of(records.record())
             .map(ControlRecord::type)
             .filter(ControlRecord.Type::isEndTransaction)
-            .ifPresent(
-                type ->
-                    end(batch.producerId(), new End(records.offset(), type.commitsTransaction())));
+            .ifPresent(type ->
+                end(batch.producerId(), new End(records.offset(), type.commitsTransaction())));
       } else {
         addData(batch);
       }
@@ -123,10 +122,8 @@ final class CommittedView {
   private void end(long producerId, End end) {
     Map<Long, Last> written = openByProducer.remove(producerId);
     if (written != null && end.isCommit()) {
-      written.forEach(
-          (hash, last) ->
-              lastByHash.merge(
-                  hash, last, (one, other) -> one.offset > other.offset ? one : other));
+      written.forEach((hash, last) ->
+          lastByHash.merge(hash, last, (one, other) -> one.offset > other.offset ? one : other));
     }
     for (Transaction each : transactionsOf(producerId)) {
       if (open.remove(each)) {

@@ -46,17 +46,15 @@ public final class ErrorHistory {
           .filter(old -> after.errors().stream().noneMatch(old::blamesSameAs))
           .forEach(old -> add(name, old, after.triedAtMs(), false));
     }
-    return after.withEach(
-        each ->
-            each.withTimes(
-                before.findings().stream()
-                    .filter(
-                        old ->
-                            old.fingerprint().equals(each.fingerprint())
-                                || (gone.contains(old) && old.blamesSameAs(each)))
-                    .mapToLong(StoredFindings::firstFoundAtMs)
-                    .reduce(each.firstFoundAtMs(), Math::min),
-                each.logGoneAtMs()));
+    return after.withEach(each ->
+        each.withTimes(
+            before.findings().stream()
+                .filter(old ->
+                    old.fingerprint().equals(each.fingerprint())
+                        || (gone.contains(old) && old.blamesSameAs(each)))
+                .mapToLong(StoredFindings::firstFoundAtMs)
+                .reduce(each.firstFoundAtMs(), Math::min),
+            each.logGoneAtMs()));
   }
 
   void topicDeleted(TopicPartition name, StoredVerdict verdict, long atMs) {

@@ -22,20 +22,18 @@ public final class ForecastResults {
     Set<String> pausedTopics = Set.copyOf(forecast.pausedTopics());
     Stream<TopicPartition> endangered =
         forecast.outages().stream()
-            .filter(
-                each ->
-                    each.stage().isCountingDown() && each.stage().answer() != Answer.NOT_AT_RISK)
+            .filter(each ->
+                each.stage().isCountingDown() && each.stage().answer() != Answer.NOT_AT_RISK)
             .sorted(Comparator.comparingLong(OutageForecast.Outage::leftMs))
             .map(OutageForecast.Outage::partition)
             .distinct();
     // The lags that end a pause are encoded in the topic's settings, which may be hidden.
     Stream<TopicPartition> paused =
         forecast.partitions().stream()
-            .filter(
-                each ->
-                    pausedTopics.contains(each.topic())
-                        && observation.settingsOf(each) != null
-                        && observation.settingsOf(each).wereRead());
+            .filter(each ->
+                pausedTopics.contains(each.topic())
+                    && observation.settingsOf(each) != null
+                    && observation.settingsOf(each).wereRead());
     return OutagePlanner.resultOf(
         forecast, observed(endangered, observation), observed(paused, observation));
   }
@@ -47,11 +45,10 @@ public final class ForecastResults {
         Stream.concat(observation.partitions().stream(), observation.others().stream())
             .collect(Collectors.toMap(Observation.Partition::name, each -> each));
     return names
-        .map(
-            name ->
-                byName.containsKey(name)
-                    ? observed(byName.get(name), observation, isUnderStrimzi)
-                    : hidden(name, isUnderStrimzi))
+        .map(name ->
+            byName.containsKey(name)
+                ? observed(byName.get(name), observation, isUnderStrimzi)
+                : hidden(name, isUnderStrimzi))
         .toList();
   }
 

@@ -48,12 +48,11 @@ public record LastSettings(long deleteRetentionMs, boolean isPaused, long unread
     return new ObservedHistory(
         history.topicId(),
         history.periods().stream()
-            .map(
-                each ->
-                    isUnread(each)
-                        ? each.withSettings(
-                            deleteRetentionMs, withPause && each.firstMs() >= unreadSinceMs)
-                        : each)
+            .map(each ->
+                isUnread(each)
+                    ? each.withSettings(
+                        deleteRetentionMs, withPause && each.firstMs() >= unreadSinceMs)
+                    : each)
             .toList(),
         history.agreedAtMs());
   }

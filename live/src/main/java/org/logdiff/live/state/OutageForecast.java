@@ -432,15 +432,14 @@ public record OutageForecast(
                   .anyMatch(each -> each.absence().deleteRetentionMs() == ObservedPeriod.UNKNOWN)));
     }
     open.unanswered()
-        .forEach(
-            (reason, partitions) ->
-                notes.add(
-                    new NotExamined(
-                        null,
-                        "the open transactions of "
-                            + Words.some(partitions.stream().map(Object::toString).toList(), 3),
-                        reason.why(),
-                        !reason.isUnsupported())));
+        .forEach((reason, partitions) ->
+            notes.add(
+                new NotExamined(
+                    null,
+                    "the open transactions of "
+                        + Words.some(partitions.stream().map(Object::toString).toList(), 3),
+                    reason.why(),
+                    !reason.isUnsupported())));
     return notes;
   }
 

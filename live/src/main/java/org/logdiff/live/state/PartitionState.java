@@ -94,11 +94,10 @@ public record PartitionState(
   /** As in the history, but no replica has missed anything before the first record was written. */
   List<ObservedAbsence> absences() {
     return lastSettings.absencesIn(history).stream()
-        .map(
-            each ->
-                each.earliestMs().isEmpty() && emptyAtMs != StoredVerdict.NEVER
-                    ? each.notBefore(emptyAtMs)
-                    : each)
+        .map(each ->
+            each.earliestMs().isEmpty() && emptyAtMs != StoredVerdict.NEVER
+                ? each.notBefore(emptyAtMs)
+                : each)
         .toList();
   }
 

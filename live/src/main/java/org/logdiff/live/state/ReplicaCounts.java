@@ -65,34 +65,32 @@ public record ReplicaCounts(List<Row> rows, Map<TopicPartition, Integer> leaders
     Map<String, Row> rows = new HashMap<>();
     summary
         .partitions()
-        .forEach(
-            (standing, names) -> {
-              for (TopicPartition name : names) {
-                Row row =
-                    rows.computeIfAbsent(
-                        name.topic(),
-                        topic ->
-                            new Row(
-                                topic,
-                                new EnumMap<>(Standing.class),
-                                mutedByTopic.getOrDefault(topic, 0),
-                                new TreeMap<>()));
-                if (!muted.contains(name)) {
-                  row.standings().merge(standing, 1, Integer::sum);
-                }
-                ObservedPeriod now = state.partitions.get(name).history().last();
-                for (int node : now.replicas()) {
-                  row.cells()
-                      .merge(node, new Cell(1, 0, now.isOutOfSync(node) ? 1 : 0, 0), Cell::plus);
-                }
-                for (int node : faulty.getOrDefault(name, Set.of())) {
-                  row.cells().merge(node, new Cell(0, 1, 0, 0), Cell::plus);
-                }
-                for (int node : accepted.getOrDefault(name, Set.of())) {
-                  row.cells().merge(node, new Cell(0, 0, 0, 1), Cell::plus);
-                }
-              }
-            });
+        .forEach((standing, names) -> {
+          for (TopicPartition name : names) {
+            Row row =
+                rows.computeIfAbsent(
+                    name.topic(),
+                    topic ->
+                        new Row(
+                            topic,
+                            new EnumMap<>(Standing.class),
+                            mutedByTopic.getOrDefault(topic, 0),
+                            new TreeMap<>()));
+            if (!muted.contains(name)) {
+              row.standings().merge(standing, 1, Integer::sum);
+            }
+            ObservedPeriod now = state.partitions.get(name).history().last();
+            for (int node : now.replicas()) {
+              row.cells().merge(node, new Cell(1, 0, now.isOutOfSync(node) ? 1 : 0, 0), Cell::plus);
+            }
+            for (int node : faulty.getOrDefault(name, Set.of())) {
+              row.cells().merge(node, new Cell(0, 1, 0, 0), Cell::plus);
+            }
+            for (int node : accepted.getOrDefault(name, Set.of())) {
+              row.cells().merge(node, new Cell(0, 0, 0, 1), Cell::plus);
+            }
+          }
+        });
     return new ReplicaCounts(
         rows.values().stream()
             .sorted(

@@ -197,10 +197,9 @@ final class StateJson {
   private static boolean hasTimes(PartitionState state) {
     return state.emptyAtMs() != StoredVerdict.NEVER
         || state.verdict().findings().stream()
-            .anyMatch(
-                each ->
-                    each.firstFoundAtMs() != each.foundAtMs()
-                        || each.logGoneAtMs() != StoredVerdict.NEVER);
+            .anyMatch(each ->
+                each.firstFoundAtMs() != each.foundAtMs()
+                    || each.logGoneAtMs() != StoredVerdict.NEVER);
   }
 
   private static void writeTimes(TopicPartition name, PartitionState state, JsonGenerator out)
@@ -504,11 +503,10 @@ final class StateJson {
     StoredVerdict verdict =
         plain
             .verdict()
-            .withEach(
-                each -> {
-                  long[] own = timesMs.get(findings.indexOf(each));
-                  return each.withTimes(own[0], own[1]);
-                });
+            .withEach(each -> {
+              long[] own = timesMs.get(findings.indexOf(each));
+              return each.withTimes(own[0], own[1]);
+            });
     state.partitions.put(name, plain.emptyAt(emptyAtMs).with(verdict));
   }
 
@@ -533,10 +531,9 @@ final class StateJson {
     next(JsonToken.START_ARRAY);
     Blockage blockage =
         new Blockage(
-            entries(
-                () ->
-                    new ReportedTransactions.Transaction(
-                        name, number(), number(), number(), nodes(), nodes())),
+            entries(() ->
+                new ReportedTransactions.Transaction(
+                    name, number(), number(), number(), nodes(), nodes())),
             number());
     Map<StoredVerdict.StoredFindings, Map<String, List<String>>> aliases = new HashMap<>();
     for (StoredVerdict.StoredFindings each : plain.verdict().findings()) {
@@ -589,16 +586,15 @@ final class StateJson {
     Verdict verdict = Verdict.valueOf(text().toUpperCase(Locale.ROOT));
     next(JsonToken.START_ARRAY);
     List<StoredVerdict.StoredFindings> findings =
-        entries(
-            () ->
-                new StoredVerdict.StoredFindings(
-                    shared(text()),
-                    Severity.valueOf(text().toUpperCase(Locale.ROOT)),
-                    shared(textOrNull()),
-                    (int) number(),
-                    text(),
-                    texts(),
-                    number()));
+        entries(() ->
+            new StoredVerdict.StoredFindings(
+                shared(text()),
+                Severity.valueOf(text().toUpperCase(Locale.ROOT)),
+                shared(textOrNull()),
+                (int) number(),
+                text(),
+                texts(),
+                number()));
     next(JsonToken.END_ARRAY);
     return new StoredVerdict(triedAtMs, readAtMs, decidedAtMs, verdict, findings);
   }

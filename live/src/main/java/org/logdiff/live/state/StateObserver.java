@@ -101,9 +101,8 @@ public record StateObserver(ClientSettings brokers, Scope scope, GivenConfig con
     for (Map.Entry<Integer, List<LeftLog>> left : shared.state().leftLogs().entrySet()) {
       List<TopicPartition> gone = observer.goneAmong(left.getKey(), left.getValue(), observation);
       if (!gone.isEmpty()) {
-        shared.changeNow(
-            state ->
-                gone.forEach(each -> state.markLogGone(each, left.getKey(), observation.atMs())));
+        shared.changeNow(state ->
+            gone.forEach(each -> state.markLogGone(each, left.getKey(), observation.atMs())));
       }
     }
     return shared;

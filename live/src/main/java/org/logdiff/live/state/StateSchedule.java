@@ -124,10 +124,8 @@ public final class StateSchedule implements FetchSchedule {
           if (each.report().filter(own -> own.verdict() == Verdict.INCONSISTENT).isPresent()) {
             PartitionRead read =
                 PartitionRead.of(view, each, observation.atMs(), Optional.empty(), known);
-            changes.add(
-                state ->
-                    state.change(
-                        each.partition(), before -> read.withErrorsOf(each.report(), before)));
+            changes.add(state ->
+                state.change(each.partition(), before -> read.withErrorsOf(each.report(), before)));
           }
         }
         if (!changes.isEmpty()) {
@@ -220,15 +218,11 @@ public final class StateSchedule implements FetchSchedule {
     }
     reads.putAll(own);
     List<Compared> results = List.copyOf(part);
-    shared.changeSoon(
-        state ->
-            results.forEach(
-                each ->
-                    state.change(
-                        each.partition(),
-                        before ->
-                            own.get(each.partition())
-                                .storedIn(sized(each, before), each.report()))));
+    shared.changeSoon(state ->
+        results.forEach(each ->
+            state.change(
+                each.partition(),
+                before -> own.get(each.partition()).storedIn(sized(each, before), each.report()))));
   }
 
   private PartitionState sized(Compared result, PartitionState before) {
@@ -269,27 +263,25 @@ public final class StateSchedule implements FetchSchedule {
     for (PartitionReport each : report.partitions()) {
       reports.put(new TopicPartition(each.topic(), each.number()), each);
     }
-    shared.changeNow(
-        state -> {
-          reports.forEach(
-              (name, each) -> {
-                if (reads.containsKey(name) && !each.findings().isEmpty()) {
-                  state.change(name, before -> reads.get(name).storedIn(before, Optional.of(each)));
-                }
-              });
-          // Else a topic that may not be read would be first in every run, and use up its budget.
-          for (TopicPartition name : isStopped ? List.<TopicPartition>of() : choice.taken()) {
-            if (!reads.containsKey(name)) {
-              state.change(
-                  name,
-                  before ->
-                      before.verdict().triedAtMs() > startMs
-                          ? before
-                          : before.with(before.verdict().afterFailure(startMs)));
-            }
-          }
-          state.unfinishedRuns.remove(nameOf(request));
-        });
+    shared.changeNow(state -> {
+      reports.forEach((name, each) -> {
+        if (reads.containsKey(name) && !each.findings().isEmpty()) {
+          state.change(name, before -> reads.get(name).storedIn(before, Optional.of(each)));
+        }
+      });
+      // Else a topic that may not be read would be first in every run, and use up its budget.
+      for (TopicPartition name : isStopped ? List.<TopicPartition>of() : choice.taken()) {
+        if (!reads.containsKey(name)) {
+          state.change(
+              name,
+              before ->
+                  before.verdict().triedAtMs() > startMs
+                      ? before
+                      : before.with(before.verdict().afterFailure(startMs)));
+        }
+      }
+      state.unfinishedRuns.remove(nameOf(request));
+    });
     Map<TopicPartition, Long> reportedAtMs = new HashMap<>();
     reports.keySet().stream()
         .filter(reads::containsKey)
@@ -300,16 +292,15 @@ public final class StateSchedule implements FetchSchedule {
     Scope scope = request.scope();
     List<StateSummary> both =
         Stream.of(false, true)
-            .map(
-                isWhole ->
-                    StateSummary.of(
-                        shared.state(),
-                        name -> isWhole || scope.takes(name),
-                        scope,
-                        request.limits().maxAgeMs(),
-                        request.known(),
-                        nowMs,
-                        run))
+            .map(isWhole ->
+                StateSummary.of(
+                    shared.state(),
+                    name -> isWhole || scope.takes(name),
+                    scope,
+                    request.limits().maxAgeMs(),
+                    request.known(),
+                    nowMs,
+                    run))
             .toList();
     return new Summaries(both.get(0), both.get(1));
   }

@@ -47,13 +47,11 @@ final class StoredAliases {
     Set<String> byAlias = new HashSet<>();
     stored
         .aliases()
-        .forEach(
-            (alias, meant) -> {
-              if (known.contains(alias)
-                  || (alias.contains(AND) && known.containsAll(parts(alias)))) {
-                byAlias.addAll(meant);
-              }
-            });
+        .forEach((alias, meant) -> {
+          if (known.contains(alias) || (alias.contains(AND) && known.containsAll(parts(alias)))) {
+            byAlias.addAll(meant);
+          }
+        });
     return byAlias;
   }
 

@@ -109,13 +109,11 @@ record StoredMarkers(List<StoredFindings> stored) {
             .collect(Collectors.toSet());
     return perhapsCommitted()
         .filter(each -> !reported.contains(each.producerId()))
-        .filter(
-            each ->
-                report.replicas().stream()
-                    .allMatch(
-                        replica ->
-                            replica.beyondStable() != null
-                                && Objects.equals(replica.lastStableOffset(), each.firstOffset())))
+        .filter(each ->
+            report.replicas().stream()
+                .allMatch(replica ->
+                    replica.beyondStable() != null
+                        && Objects.equals(replica.lastStableOffset(), each.firstOffset())))
         .findFirst()
         .map(each -> openOnAll(report, each));
   }
@@ -141,13 +139,12 @@ record StoredMarkers(List<StoredFindings> stored) {
                 fromState(markerOf(open.producerId(), offset).orElse(Lack.NONE))))
         .effects(
             report.replicas().stream()
-                .map(
-                    replica ->
-                        new Effect(
-                            replica.name(),
-                            "read_committed",
-                            "the last stable offset is stuck at " + offset,
-                            null))
+                .map(replica ->
+                    new Effect(
+                        replica.name(),
+                        "read_committed",
+                        "the last stable offset is stuck at " + offset,
+                        null))
                 .toList())
         .detail(FindingDetail.of(it -> it.open.wasOutcomeSought = true))
         .build();
@@ -169,18 +166,15 @@ record StoredMarkers(List<StoredFindings> stored) {
                 .noneMatch(each -> isEndedWith(each, producerId, offset));
     // The coordinator has written its marker once, and does not write it again.
     return isCommitted
-        ? detail.with(
-            it -> {
-              it.open.mayBeCommitted = false;
-              it.open.isCommitted = true;
-              it.open.isAbandoned = true;
-            })
-        : detail.with(
-            it ->
-                it.open.mayBeCommitted |=
-                    !detail.open().isCommitted()
-                        && perhapsCommitted()
-                            .anyMatch(each -> isEndedWith(each, producerId, offset)));
+        ? detail.with(it -> {
+          it.open.mayBeCommitted = false;
+          it.open.isCommitted = true;
+          it.open.isAbandoned = true;
+        })
+        : detail.with(it ->
+            it.open.mayBeCommitted |=
+                !detail.open().isCommitted()
+                    && perhapsCommitted().anyMatch(each -> isEndedWith(each, producerId, offset)));
   }
 
   private static boolean isEndedWith(Transaction transaction, long producerId, long offset) {

@@ -50,10 +50,8 @@ public final class StoredOutcomes {
   public static List<TopicPartition> withLostMarkers(ClusterState state) {
     return state.partitions.entrySet().stream()
         .filter(each -> each.getValue().presence() != PartitionState.Presence.DELETED)
-        .filter(
-            each ->
-                each.getValue().verdict().errors().stream()
-                    .anyMatch(error -> error.lack().isMarker()))
+        .filter(each ->
+            each.getValue().verdict().errors().stream().anyMatch(error -> error.lack().isMarker()))
         .map(Map.Entry::getKey)
         .toList();
   }

@@ -224,19 +224,17 @@ public record StoredVerdict(
     }
 
     StoredFindings with(Symptoms otherSymptoms, Doubt otherDoubt) {
-      return changed(
-          copy -> {
-            copy.symptoms = otherSymptoms;
-            copy.doubt = otherDoubt;
-          });
+      return changed(copy -> {
+        copy.symptoms = otherSymptoms;
+        copy.doubt = otherDoubt;
+      });
     }
 
     StoredFindings withTimes(long otherFirstFoundAtMs, long otherLogGoneAtMs) {
-      return changed(
-          copy -> {
-            copy.firstFoundAtMs = otherFirstFoundAtMs;
-            copy.logGoneAtMs = otherLogGoneAtMs;
-          });
+      return changed(copy -> {
+        copy.firstFoundAtMs = otherFirstFoundAtMs;
+        copy.logGoneAtMs = otherLogGoneAtMs;
+      });
     }
 
     StoredFindings withAliases(Map<String, List<String>> others) {

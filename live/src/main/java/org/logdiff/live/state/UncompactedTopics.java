@@ -27,16 +27,15 @@ final class UncompactedTopics {
       idsByName.keySet().retainAll(observation.settings().keySet());
     }
     Stream.concat(observation.partitions().stream(), observation.others().stream())
-        .forEach(
-            each -> {
-              TopicSettings settings = observation.settingsOf(each.name());
-              if (settings != null && settings.wereRead() && !settings.mayBeCompacted()) {
-                idsByName.put(each.name().topic(), each.topicId());
-              } else if (settings != null
-                  && (!settings.areUnknown() || !has(each.name(), each.topicId()))) {
-                idsByName.remove(each.name().topic());
-              }
-            });
+        .forEach(each -> {
+          TopicSettings settings = observation.settingsOf(each.name());
+          if (settings != null && settings.wereRead() && !settings.mayBeCompacted()) {
+            idsByName.put(each.name().topic(), each.topicId());
+          } else if (settings != null
+              && (!settings.areUnknown() || !has(each.name(), each.topicId()))) {
+            idsByName.remove(each.name().topic());
+          }
+        });
   }
 
   boolean has(TopicPartition partition, String topicId) {
@@ -49,9 +48,8 @@ final class UncompactedTopics {
     return Stream.concat(observation.partitions().stream(), observation.others().stream())
         .filter(each -> has(each.name(), each.topicId()))
         .map(Observation.Partition::name)
-        .filter(
-            name ->
-                observation.settingsOf(name) != null && observation.settingsOf(name).areUnknown())
+        .filter(name ->
+            observation.settingsOf(name) != null && observation.settingsOf(name).areUnknown())
         .toList();
   }
 
@@ -66,10 +64,9 @@ final class UncompactedTopics {
     Map<Boolean, List<Observation.Partition>> bySelection =
         observation.partitions().stream()
             .collect(
-                Collectors.partitioningBy(
-                    each ->
-                        scope.names(each.name())
-                            || settings.get(each.name().topic()).mayBeCompacted()));
+                Collectors.partitioningBy(each ->
+                    scope.names(each.name())
+                        || settings.get(each.name().topic()).mayBeCompacted()));
     return new Observation(
         observation.clusterId(),
         observation.atMs(),

@@ -79,10 +79,8 @@ class StateScheduleTest {
               () -> nowMs);
       List<ListedPartition> listed =
           observation.partitions().stream()
-              .map(
-                  each ->
-                      new ListedPartition(
-                          each.name(), each.topicId(), 1, 0, ALL, ALL, Map.of(), size))
+              .map(each ->
+                  new ListedPartition(each.name(), each.topicId(), 1, 0, ALL, ALL, Map.of(), size))
               .toList();
       chosen =
           schedule

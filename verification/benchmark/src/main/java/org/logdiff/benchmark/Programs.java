@@ -112,10 +112,9 @@ final class Programs {
     for (String command : List.of("compare", "risk", "txns", "check", "clean")) {
       programs.add(logdiff("foo-0: " + command, command, all, "-p", "foo-0"));
     }
-    beside.ifPresent(
-        launcher ->
-            programs.add(
-                logdiff(launcher, "foo-0: compare, other build", "compare", all, "-p", "foo-0")));
+    beside.ifPresent(launcher ->
+        programs.add(
+            logdiff(launcher, "foo-0: compare, other build", "compare", all, "-p", "foo-0")));
     programs.add(logdiff("foo-0: key", "key", "key-0", all, "-p", "foo-0"));
     for (String command : List.of("usage", "inspect", "export")) {
       programs.add(logdiff("foo-0: " + command, command, one, "-p", "foo-0"));

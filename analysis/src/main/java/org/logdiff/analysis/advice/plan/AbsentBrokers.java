@@ -76,10 +76,8 @@ record AbsentBrokers(List<Action> actions, FirstStarts starts) {
     return starts.started().stream().anyMatch(broker::isSame)
         || actions.stream()
             .filter(action -> action.broker() != null && broker.isSame(action.broker()))
-            .anyMatch(
-                action ->
-                    action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
-                        || (action.type() == ClusterAction.CATCH_UP
-                            && !starts.staysStopped(broker)));
+            .anyMatch(action ->
+                action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
+                    || (action.type() == ClusterAction.CATCH_UP && !starts.staysStopped(broker)));
   }
 }

@@ -97,9 +97,8 @@ public final class Action {
   Action asking(ApplicationQuestion asked) {
     List<Target> own =
         targets.stream()
-            .filter(
-                target ->
-                    target.assessment().application().equals(Optional.of(asked.application())))
+            .filter(target ->
+                target.assessment().application().equals(Optional.of(asked.application())))
             .toList();
     return new Action(
         type, phase, broker, own, started, leftStopped, asked, stop, isPrecaution, awaited);
@@ -149,10 +148,9 @@ public final class Action {
   /** Present if the action stops or restarts some brokers of a cluster that may be running. */
   public Optional<Stop> stop() {
     return Optional.ofNullable(stop)
-        .or(
-            () ->
-                Operations.stoppedBy(this)
-                    .map(nodes -> Stop.of(nodeIdsOf(nodes), ClusterIsrs.UNKNOWN)));
+        .or(() ->
+            Operations.stoppedBy(this)
+                .map(nodes -> Stop.of(nodeIdsOf(nodes), ClusterIsrs.UNKNOWN)));
   }
 
   private Stream<Integer> nodeIdsOf(Nodes nodes) {
@@ -219,10 +217,9 @@ public final class Action {
   /** Whether it is done because the controllers' quorum is in danger, which concerns all nodes. */
   public boolean isForQuorum() {
     return findings().stream()
-        .anyMatch(
-            finding ->
-                finding.kind() == FindingKind.QUORUM_LOSES_METADATA
-                    || finding.kind() == FindingKind.QUORUM_HAS_NO_LEADER);
+        .anyMatch(finding ->
+            finding.kind() == FindingKind.QUORUM_LOSES_METADATA
+                || finding.kind() == FindingKind.QUORUM_HAS_NO_LEADER);
   }
 
   /** Whether a later step starts its broker. An alternative to a rebuild has to do that itself. */

@@ -94,11 +94,10 @@ public record ApplicationQuestion(
     doubts.values().removeIf(List::isEmpty);
     List<String> inputs =
         all.stream()
-            .filter(
-                each ->
-                    each.mayBeWritten()
-                        && each.keyRepair().isPresent()
-                        && !each.disputes().keys().isEmpty())
+            .filter(each ->
+                each.mayBeWritten()
+                    && each.keyRepair().isPresent()
+                    && !each.disputes().keys().isEmpty())
             .filter(
                 each -> each.disputes().downstream().streamsReaders().contains(application.name()))
             .map(Assessment::topic)

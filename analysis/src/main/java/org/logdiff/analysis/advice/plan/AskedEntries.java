@@ -61,14 +61,11 @@ public final class AskedEntries {
   private static NamedText owner(KeyEvidence key) {
     return Stream.ofNullable(key.decoded())
         .flatMap(text -> text.names().stream())
-        .filter(
-            name ->
-                name.role() == NamedText.Role.GROUP
-                    || name.role() == NamedText.Role.TRANSACTIONAL_ID)
-        .map(
-            name ->
-                NamedText.of(
-                    name.role() == NamedText.Role.GROUP ? "group " : "transactional id ", name))
+        .filter(name ->
+            name.role() == NamedText.Role.GROUP || name.role() == NamedText.Role.TRANSACTIONAL_ID)
+        .map(name ->
+            NamedText.of(
+                name.role() == NamedText.Role.GROUP ? "group " : "transactional id ", name))
         .findFirst()
         .orElse(NamedText.of("the entries of an unknown type in the saved file"));
   }

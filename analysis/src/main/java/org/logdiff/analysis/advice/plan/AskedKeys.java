@@ -36,12 +36,11 @@ public final class AskedKeys {
               new Trait(Novelty.TOPIC, partition.topic(), null),
               new Trait(Novelty.PARTITION, partition.partition(), null)),
           example.rivals().stream()
-              .flatMap(
-                  rival ->
-                      Stream.of(
-                          new Trait(Novelty.CAUSE_ON_HOLDER, example.holder(), rival),
-                          new Trait(Novelty.CAUSE_IN_TOPIC, partition.topic(), rival),
-                          new Trait(Novelty.CAUSE_IN_PARTITION, partition.partition(), rival))));
+              .flatMap(rival ->
+                  Stream.of(
+                      new Trait(Novelty.CAUSE_ON_HOLDER, example.holder(), rival),
+                      new Trait(Novelty.CAUSE_IN_TOPIC, partition.topic(), rival),
+                      new Trait(Novelty.CAUSE_IN_PARTITION, partition.partition(), rival))));
     }
   }
 

@@ -30,9 +30,8 @@ final class DamageGuard {
     for (Action action : planned) {
       List<Target> allowed =
           action.targets().stream()
-              .filter(
-                  target ->
-                      !hastens(action.type()) || !topics.contains(target.assessment().topic()))
+              .filter(target ->
+                  !hastens(action.type()) || !topics.contains(target.assessment().topic()))
               .toList();
       if (!allowed.isEmpty()) {
         actions.add(action.only(allowed));
@@ -61,9 +60,8 @@ final class DamageGuard {
         type.phase(),
         null,
         partitions.stream()
-            .map(
-                each ->
-                    new Target(each, null, List.of(), List.of(), List.of(), type.preconditions()))
+            .map(each ->
+                new Target(each, null, List.of(), List.of(), List.of(), type.preconditions()))
             .toList());
   }
 }

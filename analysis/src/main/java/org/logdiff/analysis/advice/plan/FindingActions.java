@@ -76,9 +76,8 @@ final class FindingActions {
     openOnAll =
         new ByProducer<>(
             assessment.allFindings().stream()
-                .filter(
-                    each ->
-                        each.detail().open().isOnAllReplicas() && isLackedByAll(assessment, each))
+                .filter(each ->
+                    each.detail().open().isOnAllReplicas() && isLackedByAll(assessment, each))
                 .toList(),
             Finding::producerId);
   }

@@ -42,16 +42,14 @@ final class KeySteps {
         actions.stream()
             .filter(action -> !saved.isEmpty() && action.type() == ClusterAction.SAVE_COPIES)
             .flatMap(action -> action.targets().stream())
-            .filter(
-                target ->
-                    !saved.contains(target.partition())
-                        && !waiting.contains(target.partition())
-                        && !target.assessment().disputes().keys().isEmpty()
-                        && KeyRepair.differsOnlyInKeys(target.assessment()))
-            .map(
-                target ->
-                    new Action(
-                        ClusterAction.SAVE_DISPUTED_VALUES, Phase.PRESERVE, null, List.of(target)));
+            .filter(target ->
+                !saved.contains(target.partition())
+                    && !waiting.contains(target.partition())
+                    && !target.assessment().disputes().keys().isEmpty()
+                    && KeyRepair.differsOnlyInKeys(target.assessment()))
+            .map(target ->
+                new Action(
+                    ClusterAction.SAVE_DISPUTED_VALUES, Phase.PRESERVE, null, List.of(target)));
     return Stream.concat(actions.stream(), further).toList();
   }
 
@@ -85,16 +83,14 @@ final class KeySteps {
           findings);
       // A replica that stays out of the ISR blocks a reassignment, and could miss new tombstones.
       assessment.replicas().stream()
-          .filter(
-              each ->
-                  (assessment.placement().isOutOfIsr(each.broker())
-                          || assessment.isStopped(each)
-                          || assessment.isOutOfSync(each))
-                      && !actions.has(ClusterAction.REBUILD_BY_REASSIGNMENT, each))
-          .filter(
-              each ->
-                  !actions.has(ClusterAction.MOVE_LEADERSHIP, null)
-                      || !assessment.placement().isOffline())
+          .filter(each ->
+              (assessment.placement().isOutOfIsr(each.broker())
+                      || assessment.isStopped(each)
+                      || assessment.isOutOfSync(each))
+                  && !actions.has(ClusterAction.REBUILD_BY_REASSIGNMENT, each))
+          .filter(each ->
+              !actions.has(ClusterAction.MOVE_LEADERSHIP, null)
+                  || !assessment.placement().isOffline())
           .forEach(each -> actions.add(ClusterAction.CATCH_UP, each, findings));
     }
     if (assessment.keyRepair().filter(KeyRepair::writesKeys).isPresent()) {

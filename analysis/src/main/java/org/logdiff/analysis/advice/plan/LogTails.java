@@ -49,19 +49,16 @@ public record LogTails(Assessment partition, List<Broker> started) {
   public Optional<Long> lowestOffset() {
     return Stream.concat(leaderEnds(), divergences().map(Finding::offset).filter(Objects::nonNull))
         .min(Long::compare)
-        .filter(
-            offset ->
-                followers()
-                    .anyMatch(
-                        each -> each.highWatermark() == null || offset < each.highWatermark()));
+        .filter(offset ->
+            followers()
+                .anyMatch(each -> each.highWatermark() == null || offset < each.highWatermark()));
   }
 
   Stream<Finding> divergences() {
     return partition.allFindings().stream()
-        .filter(
-            each ->
-                KindMeaning.of(each) == KindMeaning.DIVERGED_TAIL
-                    || FindingActions.isTruncatedByStart(each));
+        .filter(each ->
+            KindMeaning.of(each) == KindMeaning.DIVERGED_TAIL
+                || FindingActions.isTruncatedByStart(each));
   }
 
   /** Node ids; empty if they are unknown. */
@@ -80,9 +77,8 @@ public record LogTails(Assessment partition, List<Broker> started) {
   private Stream<Long> leaderEnds() {
     List<Integer> electable = electable();
     return replicas()
-        .filter(
-            each ->
-                electable.isEmpty() || each.nodeId() == null || electable.contains(each.nodeId()))
+        .filter(each ->
+            electable.isEmpty() || each.nodeId() == null || electable.contains(each.nodeId()))
         .map(ReplicaSummary::logEndOffset)
         .filter(Objects::nonNull);
   }
@@ -99,9 +95,8 @@ public record LogTails(Assessment partition, List<Broker> started) {
   private boolean isUnseenReplicaStarted() {
     return partition.placement().replicas().stream()
         .filter(node -> !isSeen(node))
-        .anyMatch(
-            node ->
-                started.isEmpty() || started.stream().map(Broker::nodeId).anyMatch(node::equals));
+        .anyMatch(node ->
+            started.isEmpty() || started.stream().map(Broker::nodeId).anyMatch(node::equals));
   }
 
   private boolean isSeen(Integer nodeId) {

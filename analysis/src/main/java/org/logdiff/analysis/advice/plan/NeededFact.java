@@ -114,12 +114,11 @@ public enum NeededFact {
   /** For one partition. Without a correct replica, a rebuild needs other facts in its place. */
   static List<NeededFact> of(ActionType type, Assessment partition) {
     return of(type).stream()
-        .flatMap(
-            fact ->
-                fact == SOURCE_IS_CORRECT && partition.keyRepair().isPresent()
-                    ? Stream.of(
-                        SOURCE_DIFFERS_ONLY_IN_KEYS, DISPUTED_VALUES_ARE_SAVED, EACH_KEY_IS_DECIDED)
-                    : Stream.of(fact))
+        .flatMap(fact ->
+            fact == SOURCE_IS_CORRECT && partition.keyRepair().isPresent()
+                ? Stream.of(
+                    SOURCE_DIFFERS_ONLY_IN_KEYS, DISPUTED_VALUES_ARE_SAVED, EACH_KEY_IS_DECIDED)
+                : Stream.of(fact))
         .toList();
   }
 

@@ -51,13 +51,10 @@ public record NeededStarts(Plan plan) {
   public List<Broker> leftToOperator() {
     return plan.actions().stream()
         .filter(action -> action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT)
-        .filter(
-            action ->
-                action.targets(Provision.BROKER_MAY_BE_STOPPED).stream()
-                    .anyMatch(
-                        each ->
-                            each.assessment().placement().presenceOf(action.broker())
-                                == Presence.UNKNOWN))
+        .filter(action ->
+            action.targets(Provision.BROKER_MAY_BE_STOPPED).stream()
+                .anyMatch(each ->
+                    each.assessment().placement().presenceOf(action.broker()) == Presence.UNKNOWN))
         .map(Action::broker)
         .distinct()
         .filter(broker -> !include(broker))

@@ -47,10 +47,8 @@ public final class OpenTransactionResults {
   private static List<PartitionResult> partitions(EvidenceView view, List<BlockedPartition> all) {
     boolean isAnyStuck =
         all.stream()
-            .anyMatch(
-                blocked ->
-                    blocked.worst().isStuck()
-                        || blocked.open().stream().anyMatch(Outlook::isJoined));
+            .anyMatch(blocked ->
+                blocked.worst().isStuck() || blocked.open().stream().anyMatch(Outlook::isJoined));
     Predicate<Outlook> isNotAwaited =
         outlook -> isAnyStuck && outlook.waiting() == Outlook.Waiting.HELPS;
     List<PartitionResult> partitions = new ArrayList<>();
@@ -59,14 +57,13 @@ public final class OpenTransactionResults {
           blocked.open().stream()
               .filter(outlook -> !outlook.isYoung())
               .filter(outlook -> !isNotAwaited.test(outlook) || outlook.losesRecordsAtTimeout())
-              .map(
-                  outlook ->
-                      new PartitionFacts.OpenTransaction(
-                          outlook.data().producerId(),
-                          outlook.data().firstOffset(),
-                          outlook
-                              .detail(!blocked.notHeldOn().isEmpty(), blocked.isOnAllReplicas())
-                              .with(it -> it.open.isNotAwaited = isNotAwaited.test(outlook))))
+              .map(outlook ->
+                  new PartitionFacts.OpenTransaction(
+                      outlook.data().producerId(),
+                      outlook.data().firstOffset(),
+                      outlook
+                          .detail(!blocked.notHeldOn().isEmpty(), blocked.isOnAllReplicas())
+                          .with(it -> it.open.isNotAwaited = isNotAwaited.test(outlook))))
               .toList();
       if (!open.isEmpty()) {
         PartitionFacts facts =

@@ -72,10 +72,9 @@ public final class OutagePlanner {
     } else {
       observed
           .lags()
-          .forEach(
-              (name, value) ->
-                  settings.add(
-                      ReportedSettings.withoutHistory(name, value, "set for the topic", true)));
+          .forEach((name, value) ->
+              settings.add(
+                  ReportedSettings.withoutHistory(name, value, "set for the topic", true)));
     }
     return Assessment.of(
         new PartitionFacts(

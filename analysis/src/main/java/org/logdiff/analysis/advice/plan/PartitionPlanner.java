@@ -266,11 +266,10 @@ final class PartitionPlanner {
   /** No replica can catch up, or take the leadership, before the salvaged log is in place. */
   private boolean waitsForSalvage() {
     return assessment.replicas().stream()
-        .anyMatch(
-            replica ->
-                mustBeSalvaged(
-                    replica,
-                    grave(each -> replica.name().equals(each.replica()) && needsRebuild(each))));
+        .anyMatch(replica ->
+            mustBeSalvaged(
+                replica,
+                grave(each -> replica.name().equals(each.replica()) && needsRebuild(each))));
   }
 
   private void start(AssessedReplica replica, List<Finding> findings) {
@@ -286,23 +285,19 @@ final class PartitionPlanner {
     long returning =
         assessment.replicas().stream()
             .filter(replica -> placement.isOutOfIsr(replica.broker()))
-            .filter(
-                replica ->
-                    replica.lacksSomething()
-                        || replica.is(ReplicaState.AT_RISK)
-                        || (replica.is(ReplicaState.CORRECT)
-                            && !new RepairLeaders(assessment).hasCandidateInIsr()))
+            .filter(replica ->
+                replica.lacksSomething()
+                    || replica.is(ReplicaState.AT_RISK)
+                    || (replica.is(ReplicaState.CORRECT)
+                        && !new RepairLeaders(assessment).hasCandidateInIsr()))
             .count();
     return placement.isr().size() + returning - 1 < assessment.minInSyncReplicas().orElse(1);
   }
 
   private void ofPartition() {
     List<Finding> sure =
-        grave(
-            finding ->
-                assessment.isCompared()
-                    || needsRebuild(finding)
-                    || !finding.mayBeOfIncompleteCopy());
+        grave(finding ->
+            assessment.isCompared() || needsRebuild(finding) || !finding.mayBeOfIncompleteCopy());
     if (sure.isEmpty()) {
       return;
     }

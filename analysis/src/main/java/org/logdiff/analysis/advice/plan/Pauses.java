@@ -72,10 +72,9 @@ final class Pauses {
     int index =
         Math.min(
             marker,
-            steps.first(
-                step ->
-                    step.actions().get(0).type() == PAUSE_COMPACTION
-                        || (isForDamage && step.phase().compareTo(Phase.DECIDE) >= 0)));
+            steps.first(step ->
+                step.actions().get(0).type() == PAUSE_COMPACTION
+                    || (isForDamage && step.phase().compareTo(Phase.DECIDE) >= 0)));
     List<Target> paused = new ArrayList<>(steps.takeAfter(index, PAUSE_COMPACTION));
     paused.addAll(needed);
     List<Target> managed = new ArrayList<>(steps.takeAfter(index, PAUSE_RECONCILIATION));

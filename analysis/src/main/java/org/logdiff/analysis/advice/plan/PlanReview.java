@@ -157,13 +157,12 @@ public final class PlanReview {
   private void saveEndedRecords() {
     List<Target> ended =
         steps.targets(Stake.ENDED_RECORDS).stream()
-            .map(
-                target ->
-                    Target.of(
-                        target.assessment(),
-                        target.findings().stream()
-                            .filter(each -> !each.detail().marker().isTransactionGone())
-                            .toList()))
+            .map(target ->
+                Target.of(
+                    target.assessment(),
+                    target.findings().stream()
+                        .filter(each -> !each.detail().marker().isTransactionGone())
+                        .toList()))
             .filter(target -> !target.findings().isEmpty())
             .toList();
     int index = steps.first(Stake.ENDED_RECORDS);
@@ -205,34 +204,30 @@ public final class PlanReview {
 
   private Stream<Target> openTransactions(Predicate<FindingDetail> which) {
     return partitions.stream()
-        .map(
-            partition ->
-                new Target(
-                    partition,
-                    null,
-                    partition.findings().stream()
-                        .filter(
-                            each ->
-                                (each.detail().open().wasOutcomeSought()
-                                        || each.detail().mayTimeOut())
-                                    && which.test(each.detail()))
-                        .toList(),
-                    partition.facts().command().open().stream()
-                        .filter(each -> which.test(each.detail()))
-                        .map(PartitionFacts.OpenTransaction::firstOffset)
-                        .toList(),
-                    List.of(),
-                    List.of()))
+        .map(partition ->
+            new Target(
+                partition,
+                null,
+                partition.findings().stream()
+                    .filter(each ->
+                        (each.detail().open().wasOutcomeSought() || each.detail().mayTimeOut())
+                            && which.test(each.detail()))
+                    .toList(),
+                partition.facts().command().open().stream()
+                    .filter(each -> which.test(each.detail()))
+                    .map(PartitionFacts.OpenTransaction::firstOffset)
+                    .toList(),
+                List.of(),
+                List.of()))
         .filter(target -> target.details().findAny().isPresent());
   }
 
   /** The index after the first checks and the bans on starts, which take no time. */
   private int afterWarnings() {
-    return steps.first(
-        step ->
-            step.phase() != Phase.CHECK_FIRST
-                && !Set.of(ClusterAction.KEEP_STOPPED, Note.SIMULATE_ALL_STARTS)
-                    .contains(step.actions().get(0).type()));
+    return steps.first(step ->
+        step.phase() != Phase.CHECK_FIRST
+            && !Set.of(ClusterAction.KEEP_STOPPED, Note.SIMULATE_ALL_STARTS)
+                .contains(step.actions().get(0).type()));
   }
 
   /**

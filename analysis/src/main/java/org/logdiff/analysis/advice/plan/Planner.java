@@ -92,10 +92,9 @@ public final class Planner {
       return actions;
     }
     List<Action> kept = new ArrayList<>(actions);
-    kept.removeIf(
-        action ->
-            action.type() == Note.SIMULATE_ALL_STARTS
-                || action.phase().compareTo(Phase.COPY_LOG_TAILS) > 0);
+    kept.removeIf(action ->
+        action.type() == Note.SIMULATE_ALL_STARTS
+            || action.phase().compareTo(Phase.COPY_LOG_TAILS) > 0);
     if (kept.stream().noneMatch(action -> action.phase() == Phase.COPY_LOG_TAILS)) {
       kept.add(
           new Action(
@@ -111,13 +110,12 @@ public final class Planner {
       alike.computeIfAbsent(key, any -> new ArrayList<>()).add(action);
     }
     return alike.values().stream()
-        .map(
-            same ->
-                new Action(
-                    same.get(0).type(),
-                    same.get(0).phase(),
-                    same.get(0).broker(),
-                    same.stream().flatMap(action -> action.targets().stream()).toList()))
+        .map(same ->
+            new Action(
+                same.get(0).type(),
+                same.get(0).phase(),
+                same.get(0).broker(),
+                same.stream().flatMap(action -> action.targets().stream()).toList()))
         .toList();
   }
 
@@ -127,20 +125,18 @@ public final class Planner {
 
   private Plan plan(List<Action> needed, List<Assessment> partitions) {
     List<Action> sorted = new ArrayList<>(EarlyStarts.fitted(actions));
-    sorted.replaceAll(
-        action ->
-            action.phase() == Phase.MOVE_LEADERSHIP
-                ? action.after(starts.started(), starts.leftStopped())
-                : action);
+    sorted.replaceAll(action ->
+        action.phase() == Phase.MOVE_LEADERSHIP
+            ? action.after(starts.started(), starts.leftStopped())
+            : action);
     leaveOutWhereNoMoveIsPossible(sorted);
     List<Action> rebuilds = List.copyOf(sorted);
     sorted.removeIf(
         action -> action.type() == START_BROKER && isRebuilt(action.broker(), rebuilds));
     // A broker starts with all its partitions, and so only once they are all ready for that.
     sorted.removeIf(action -> action.type() == CATCH_UP && starts.staysStopped(action.broker()));
-    sorted.removeIf(
-        action ->
-            action.type() == ClusterAction.KEEP_STOPPED && !starts.staysStopped(action.broker()));
+    sorted.removeIf(action ->
+        action.type() == ClusterAction.KEEP_STOPPED && !starts.staysStopped(action.broker()));
     yieldToStoppedBrokers(sorted);
     for (Action widening : actions) {
       if (widening.type() == ClusterAction.WIDEN_ISR) {
@@ -152,10 +148,9 @@ public final class Planner {
     if (sorted.stream().anyMatch(action -> action.type() == ClusterAction.ABORT_TRANSACTION)) {
       boolean isAbortUrgent =
           sorted.stream()
-              .anyMatch(
-                  action ->
-                      action.type() == ClusterAction.ABORT_TRANSACTION
-                          && action.phase() == Phase.DECIDE);
+              .anyMatch(action ->
+                  action.type() == ClusterAction.ABORT_TRANSACTION
+                      && action.phase() == Phase.DECIDE);
       Phase before = isAbortUrgent ? Phase.KEEP_STOPPED : Phase.DECIDE;
       moveTo(before, Note.LIST_TRANSACTIONS, sorted);
     }
@@ -213,20 +208,19 @@ public final class Planner {
     Set<String> partitions = waiting.stream().map(Target::partition).collect(Collectors.toSet());
     Set<String> topics =
         waiting.stream().map(each -> each.assessment().topic()).collect(Collectors.toSet());
-    actions.replaceAll(
-        action -> {
-          Predicate<Target> waits =
-              action.type() == ClusterAction.RESUME_COMPACTION
-                      || action.type() == ClusterAction.RESUME_RECONCILIATION
-                  ? target -> topics.contains(target.assessment().topic())
-                  : target ->
-                      (action.type() == REBUILD_BY_REASSIGNMENT
-                              || action.type() == ClusterAction.RESTORE_PREFERRED_LEADERS)
-                          && partitions.contains(target.partition());
-          return action.targets().stream().noneMatch(waits)
-              ? action
-              : action.only(action.targets().stream().filter(waits.negate()).toList());
-        });
+    actions.replaceAll(action -> {
+      Predicate<Target> waits =
+          action.type() == ClusterAction.RESUME_COMPACTION
+                  || action.type() == ClusterAction.RESUME_RECONCILIATION
+              ? target -> topics.contains(target.assessment().topic())
+              : target ->
+                  (action.type() == REBUILD_BY_REASSIGNMENT
+                          || action.type() == ClusterAction.RESTORE_PREFERRED_LEADERS)
+                      && partitions.contains(target.partition());
+      return action.targets().stream().noneMatch(waits)
+          ? action
+          : action.only(action.targets().stream().filter(waits.negate()).toList());
+    });
     actions.removeIf(action -> action.targets().isEmpty());
   }
 
@@ -246,11 +240,10 @@ public final class Planner {
   }
 
   private static void moveTo(Phase phase, ActionType type, List<Action> actions) {
-    actions.replaceAll(
-        action ->
-            action.type() == type
-                ? new Action(type, phase, action.broker(), action.targets())
-                : action);
+    actions.replaceAll(action ->
+        action.type() == type
+            ? new Action(type, phase, action.broker(), action.targets())
+            : action);
   }
 
   /** A transaction that waits for the ISR is no reason to start a broker before its repair. */
@@ -265,11 +258,10 @@ public final class Planner {
         actions.stream().filter(each -> each.type() == Note.RESTORE_ISR).toList()) {
       List<Target> free =
           restoring.targets().stream()
-              .filter(
-                  target ->
-                      target.shortIsrs().stream()
-                          .flatMap(isr -> isr.awaited().stream())
-                          .noneMatch(stopped::contains))
+              .filter(target ->
+                  target.shortIsrs().stream()
+                      .flatMap(isr -> isr.awaited().stream())
+                      .noneMatch(stopped::contains))
               .toList();
       actions.remove(restoring);
       if (!free.isEmpty()) {
@@ -316,9 +308,8 @@ public final class Planner {
   /** A rebuild on its disk ends with its start. */
   private static boolean isRebuilt(Broker broker, List<Action> actions) {
     return actions.stream()
-        .anyMatch(
-            action ->
-                action.type() == REBUILD_BY_REASSIGNMENT && nameOf(action).equals(broker.name()));
+        .anyMatch(action ->
+            action.type() == REBUILD_BY_REASSIGNMENT && nameOf(action).equals(broker.name()));
   }
 
   /** A reassignment while the broker is stopped repairs nothing: it starts on its old directory. */
@@ -388,10 +379,9 @@ public final class Planner {
             .noneMatch(note -> !note.isRemark() && target.replica().name().equals(note.replica()))
         && assessment.allFindings().stream()
             .filter(finding -> target.replica().name().equals(finding.replica()))
-            .filter(
-                finding ->
-                    KindMeaning.asksWhoIsCorrect(finding)
-                        || KindMeaning.of(finding) == KindMeaning.BROKEN_FILES)
+            .filter(finding ->
+                KindMeaning.asksWhoIsCorrect(finding)
+                    || KindMeaning.of(finding) == KindMeaning.BROKEN_FILES)
             .allMatch(finding -> deleted.contains(finding.fingerprint()));
   }
 

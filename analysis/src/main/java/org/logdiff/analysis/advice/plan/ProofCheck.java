@@ -118,11 +118,10 @@ final class ProofCheck {
     List<FindingDetail> open = target.details().toList();
     return !open.isEmpty()
         && open.stream()
-            .allMatch(
-                each ->
-                    each.open().isAbandoned()
-                        && !each.open().isCommitted()
-                        && !each.open().mayBeCommitted());
+            .allMatch(each ->
+                each.open().isAbandoned()
+                    && !each.open().isCommitted()
+                    && !each.open().mayBeCommitted());
   }
 
   /** The finding that shows the COMMIT may be one that {@code --known} hides. */
@@ -130,9 +129,8 @@ final class ProofCheck {
     return target.details().anyMatch(each -> each.open().isCommitted())
         || target.assessment().allFindings().stream()
             .filter(FindingActions::isCommitted)
-            .anyMatch(
-                lost ->
-                    target.findings().stream()
-                        .anyMatch(own -> Objects.equals(own.producerId(), lost.producerId())));
+            .anyMatch(lost ->
+                target.findings().stream()
+                    .anyMatch(own -> Objects.equals(own.producerId(), lost.producerId())));
   }
 }

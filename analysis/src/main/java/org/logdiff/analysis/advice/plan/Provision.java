@@ -213,9 +213,8 @@ public enum Provision {
       case BEGINNING_IS_UNCONFIRMED -> Target::hasUnconfirmedBeginning;
       case BEGINNING_HAD_EXPIRED -> partition(each -> new ShortReplicas(each).replicas().isEmpty());
       case ASK_ABOUT_RAISED_RETENTION ->
-          finding(
-              each ->
-                  each.detail().logStart().retention() == LogStartFacts.Retention.MAY_BE_RAISED);
+          finding(each ->
+              each.detail().logStart().retention() == LogStartFacts.Retention.MAY_BE_RAISED);
       case EXPORT_ON_BROKERS -> partition(Assessment::isOfSlimCopy);
       case PAUSE_FOR_DAMAGE -> finding(each -> each.kind() == FindingKind.DAMAGED_BATCH);
 
@@ -259,11 +258,9 @@ public enum Provision {
               target
                   .details()
                   .filter(each -> each.timeout() == null || !each.timeout().hasPassed())
-                  .anyMatch(
-                      each ->
-                          each.open().isNotAwaited()
-                              || (each.endsWhenCoordinatorIsBack()
-                                  && !each.open().mayBeginEarlier()));
+                  .anyMatch(each ->
+                      each.open().isNotAwaited()
+                          || (each.endsWhenCoordinatorIsBack() && !each.open().mayBeginEarlier()));
       case SAVE_BEFORE_COORDINATOR ->
           target ->
               target
@@ -280,10 +277,9 @@ public enum Provision {
           target ->
               target.assessment().allFindings().stream()
                   .filter(each -> target.replica().name().equals(each.replica()))
-                  .filter(
-                      each ->
-                          action.type() == START_BROKER
-                              || !each.detail().divergence().hasNoLeaderEpochs())
+                  .filter(each ->
+                      action.type() == START_BROKER
+                          || !each.detail().divergence().hasNoLeaderEpochs())
                   .anyMatch(FindingActions::isTruncatedByStart);
       case START_KEEPS_TAIL -> finding(each -> each.detail().divergence().hasNoLeaderEpochs());
       case COMPARE_WHOLE_TOPIC -> partition(each -> each.mayBeCompacted() || each.isPausedByPlan());
@@ -310,11 +306,10 @@ public enum Provision {
               each -> StartOrder.mayElect(each, replica -> StartOrder.hasTail(each, replica)));
       case ORDER_AVOIDS_WRONG_LEADER, ORDER_ALLOWS_WRONG_LEADER -> {
         List<Broker> order = StartOrder.advised(action.assessments());
-        yield partition(
-            each ->
-                StartOrder.mayElect(each, AssessedReplica::lacksSomething)
-                    && StartOrder.elected(each, order).lacksSomething()
-                        == (this == ORDER_ALLOWS_WRONG_LEADER));
+        yield partition(each ->
+            StartOrder.mayElect(each, AssessedReplica::lacksSomething)
+                && StartOrder.elected(each, order).lacksSomething()
+                    == (this == ORDER_ALLOWS_WRONG_LEADER));
       }
       case FOLLOWS_LIKELIEST_CAUSE -> partition(each -> each.provenSources().isEmpty());
       case ONLY_DEMOTES_SHORT_REPLICAS ->
@@ -327,16 +322,14 @@ public enum Provision {
               target.preconditions().contains(Precondition.ASKED_KEYS_DELETED)
                   || target.preconditions().contains(Precondition.SOURCE_HAS_DECIDED_KEYS);
       case DROPS_EXPIRED_ENTRIES ->
-          partition(
-              each ->
-                  each.keyRepair().isPresent()
-                      && each.disputes().unexpired().size() < each.disputes().keys().size()
-                      && AskedEntries.in(each).size() < each.disputes().keys().size());
+          partition(each ->
+              each.keyRepair().isPresent()
+                  && each.disputes().unexpired().size() < each.disputes().keys().size()
+                  && AskedEntries.in(each).size() < each.disputes().keys().size());
       case WRITES_ONLY_TOMBSTONES ->
-          finding(
-                  each ->
-                      each.kind() != FindingKind.DISPUTED_VALUE
-                          && KindTable.of(each).lack() != Lack.TOMBSTONE)
+          finding(each ->
+                  each.kind() != FindingKind.DISPUTED_VALUE
+                      && KindTable.of(each).lack() != Lack.TOMBSTONE)
               .negate()
               .and(
                   partition(
@@ -354,24 +347,21 @@ public enum Provision {
           all(!action.started().isEmpty())
               .and(MOVE_AFTER_REPAIR.rule(action).negate())
               .and(
-                  partition(
-                      each ->
-                          each.placement().isOffline()
-                              && each.wrong().stream()
-                                  .map(AssessedReplica::broker)
-                                  .allMatch(action.leftStopped()::contains)));
+                  partition(each ->
+                      each.placement().isOffline()
+                          && each.wrong().stream()
+                              .map(AssessedReplica::broker)
+                              .allMatch(action.leftStopped()::contains)));
       case LIST_MAY_HAVE_STOPPED_BROKER ->
           ELECTED_BY_START
               .rule(action)
               .negate()
               .and(
-                  partition(
-                          each ->
-                              each.replicas().stream()
-                                  .anyMatch(
-                                      replica ->
-                                          each.isStopped(replica)
-                                              || action.leftStopped().contains(replica.broker())))
+                  partition(each ->
+                          each.replicas().stream()
+                              .anyMatch(replica ->
+                                  each.isStopped(replica)
+                                      || action.leftStopped().contains(replica.broker())))
                       .or(target -> !action.started().containsAll(target.leaders().outOfIsr())));
       case MOVE_AFTER_REPAIR ->
           target ->
@@ -380,32 +370,28 @@ public enum Provision {
                       .anyMatch(next -> action.leftStopped().contains(next.broker()));
       case BROKER_MAY_BE_STOPPED -> target -> !target.assessment().isRunning(target.replica());
       case BROKER_STILL_STOPPED ->
-          partition(
-              each ->
-                  each.isCompared()
-                      && each.placement().isOffline()
-                      && !StartOrder.dependsOnOrder(each));
+          partition(each ->
+              each.isCompared()
+                  && each.placement().isOffline()
+                  && !StartOrder.dependsOnOrder(each));
       case LOOK_FOR_MORE_REPLICAS ->
-          partition(
-              each ->
-                  each.isCompared()
-                      && !each.isMetadataLog()
-                      && each.provenSources().isEmpty()
-                      && !each.placement().isKnown()
-                      && !each.unseen().areLikely());
+          partition(each ->
+              each.isCompared()
+                  && !each.isMetadataLog()
+                  && each.provenSources().isEmpty()
+                  && !each.placement().isKnown()
+                  && !each.unseen().areLikely());
       case UNSEEN_REPLICA_MAY_LEAD -> partition(each -> each.unseen().areLikely());
       case ADD_UNSEEN_REPLICAS ->
-          partition(
-              each ->
-                  each.unseen().exist() && !each.unseen().areUnavailable() && !each.isFetched());
+          partition(each ->
+              each.unseen().exist() && !each.unseen().areUnavailable() && !each.isFetched());
       case START_MAY_ELECT_UNSEEN ->
           ELECTED_BY_START
               .rule(action)
-              .and(
-                  target ->
-                      target.assessment().unseen().includePreferredLeader()
-                          || target.assessment().unseen().brokers().stream()
-                              .anyMatch(target.leaders().electable()::contains));
+              .and(target ->
+                  target.assessment().unseen().includePreferredLeader()
+                      || target.assessment().unseen().brokers().stream()
+                          .anyMatch(target.leaders().electable()::contains));
       case PREFERRED_LEADER_IS_UNSEEN -> partition(each -> each.unseen().includePreferredLeader());
       case LIST_REPLICAS_BY_HAND -> target -> target.leaders().assigned().isEmpty();
       case CORRECT_REPLICA_ORDER -> partition(each -> !each.placement().isKnown());
@@ -425,14 +411,12 @@ public enum Provision {
           finding(each -> KindMeaning.of(each).isWorsenedByCompaction());
       case ACCEPT_REPLACED_MARKERS -> target -> !target.replacedMarkers().isEmpty();
       case FINISH_BY_NEXT_PLAN ->
-          partition(
-              own ->
-                  own.isPausedByPlan()
-                      && own.findings().stream()
-                          .anyMatch(
-                              each ->
-                                  FindingActions.isLackedByAll(own, each)
-                                      && !FindingActions.isReplacedOnAll(own, each)));
+          partition(own ->
+              own.isPausedByPlan()
+                  && own.findings().stream()
+                      .anyMatch(each ->
+                          FindingActions.isLackedByAll(own, each)
+                              && !FindingActions.isReplacedOnAll(own, each)));
       case ACCEPT_MARKER_FINDINGS -> finding(each -> each.key() == null);
       case ABORT_WITHOUT_SECOND_PLAN ->
           target ->
@@ -446,13 +430,11 @@ public enum Provision {
           finding(each -> each.detail().files().blocksFollower())
               .or(target -> !target.sources().isEmpty());
       case COMPARE_ALTERED_RECORDS ->
-          partition(
-              each ->
-                  each.allFindings().stream()
-                      .filter(KindMeaning::asksWhoIsCorrect)
-                      .allMatch(
-                          one ->
-                              one.detail().divergence().is(DivergenceFacts.Type.ALTERED_RECORD)));
+          partition(each ->
+              each.allFindings().stream()
+                  .filter(KindMeaning::asksWhoIsCorrect)
+                  .allMatch(
+                      one -> one.detail().divergence().is(DivergenceFacts.Type.ALTERED_RECORD)));
       case REBUILD_DIVERGED_REPLICA ->
           finding(each -> each.detail().divergence().survivesTruncation());
       case RELEASE_BY_OUTCOME ->
@@ -477,11 +459,10 @@ public enum Provision {
                       .map(AssessedReplica::broker)
                       .anyMatch(target.assessment().placement()::isLeader);
       case APPLICATION_MAY_BE_ONLY_COPY ->
-          partition(
-              each ->
-                  each.keyRepair()
-                      .map(repair -> !repair.areSourcesLikelyRight())
-                      .orElse(each.sources().isEmpty()));
+          partition(each ->
+              each.keyRepair()
+                  .map(repair -> !repair.areSourcesLikelyRight())
+                  .orElse(each.sources().isEmpty()));
       case RESTART_BLOCKED_CONSUMERS ->
           impact(Impact.Kind.COORDINATOR_CANNOT_LOAD, Impact.Kind.OFFSET_PENDING);
       case CORRECT_CONSUMED_OFFSETS ->

@@ -81,13 +81,10 @@ public record RepairLeaders(Assessment assessment) {
     }
     return assessment.facts().replicas().stream()
         .filter(own -> own.name().equals(replica.name()) && own.highWatermark() != null)
-        .anyMatch(
-            own ->
-                candidates().stream()
-                    .allMatch(
-                        other ->
-                            other.logEndOffset() != null
-                                && other.logEndOffset() < own.highWatermark()));
+        .anyMatch(own ->
+            candidates().stream()
+                .allMatch(other ->
+                    other.logEndOffset() != null && other.logEndOffset() < own.highWatermark()));
   }
 
   /**

@@ -34,12 +34,11 @@ public final class RescuePlanner {
     Map<String, Origin> topics = new TreeMap<>();
     all.forEach(file -> topics.putIfAbsent(file.topic(), file.origin()));
     List<RescueStep> steps = new ArrayList<>();
-    topics.forEach(
-        (topic, origin) -> {
-          if (origin.needsSaving()) {
-            steps.add(new RescueStep.SaveDeletedTopic(topic, origin));
-          }
-        });
+    topics.forEach((topic, origin) -> {
+      if (origin.needsSaving()) {
+        steps.add(new RescueStep.SaveDeletedTopic(topic, origin));
+      }
+    });
     List<ExportedFile> withRecords = all.stream().filter(file -> file.records() > 0).toList();
     if (producer == ExportedFile.Producer.NONE || withRecords.isEmpty()) {
       return steps;
@@ -61,16 +60,14 @@ public final class RescuePlanner {
       // The plan of logdiff start would put the segments back, beside the produced records.
       steps.add(step(ExportAction.MOVE_DELETED_SEGMENTS, ofDeletedSegments, producer));
     }
-    topics.forEach(
-        (topic, origin) -> {
-          if (origin.topic() == Replacement.Topic.DELETED) {
-            steps.add(new RescueStep.CreateTopic(topic, origin, Map.of()));
-          } else if (isOfDeletedSegments(topic, origin)) {
-            List<ExportedFile> own =
-                all.stream().filter(file -> file.topic().equals(topic)).toList();
-            steps.add(step(ExportAction.CHECK_RETENTION, own, producer));
-          }
-        });
+    topics.forEach((topic, origin) -> {
+      if (origin.topic() == Replacement.Topic.DELETED) {
+        steps.add(new RescueStep.CreateTopic(topic, origin, Map.of()));
+      } else if (isOfDeletedSegments(topic, origin)) {
+        List<ExportedFile> own = all.stream().filter(file -> file.topic().equals(topic)).toList();
+        steps.add(step(ExportAction.CHECK_RETENTION, own, producer));
+      }
+    });
     steps.add(step(ExportAction.PRODUCE_RECORDS, withRecords, producer));
     return steps;
   }

@@ -83,10 +83,8 @@ final class RescueProofCheck {
     return origin.needsSaving()
         ? checkedBy(
             earlier.stream()
-                .anyMatch(
-                    step ->
-                        step instanceof RescueStep.SaveDeletedTopic save
-                            && save.topic().equals(topic)))
+                .anyMatch(step ->
+                    step instanceof RescueStep.SaveDeletedTopic save && save.topic().equals(topic)))
         : FactSource.EVIDENCE;
   }
 

@@ -106,12 +106,11 @@ final class ReviewedSteps {
     UnaryOperator<Action> changed =
         each ->
             each.type() == type ? each.only(each.targets().stream().map(checked).toList()) : each;
-    steps.replaceAll(
-        step ->
-            new Plan.Step(
-                step.precautions(),
-                step.actions().stream().map(changed).toList(),
-                step.alternatives()));
+    steps.replaceAll(step ->
+        new Plan.Step(
+            step.precautions(),
+            step.actions().stream().map(changed).toList(),
+            step.alternatives()));
   }
 
   /** Takes all actions of a type out of the steps after one, and returns their targets. */

@@ -52,9 +52,8 @@ public final class SafeElection {
   private void add(Assessment partition) {
     List<Integer> wrong = partition.lacking().stream().map(each -> each.broker().nodeId()).toList();
     partition.placement().forecast().filter(forecast -> !forecast.isAfterCrash()).stream()
-        .flatMap(
-            forecast ->
-                forecast.logs().keySet().stream().flatMap(node -> wayTo(node, forecast).stream()))
+        .flatMap(forecast ->
+            forecast.logs().keySet().stream().flatMap(node -> wayTo(node, forecast).stream()))
         .filter(way -> ways.values().stream().allMatch(way::fits))
         .min(
             Comparator.comparing(Way::isByHand)
@@ -75,10 +74,9 @@ public final class SafeElection {
           state.replicas().stream().filter(each -> !excluded.contains(each)).toList();
       Optional<Election> harmful =
           stopped.reachable(allowed, forecast::wasShutdownClean).stream()
-              .flatMap(
-                  before ->
-                      allowed.stream()
-                          .map(other -> started(started(before, other, forecast), node, forecast)))
+              .flatMap(before ->
+                  allowed.stream()
+                      .map(other -> started(started(before, other, forecast), node, forecast)))
               .map(Election::afterUncleanElection)
               .filter(each -> !forecast.keepsCommittedRecords(each))
               .findFirst();
@@ -113,10 +111,9 @@ public final class SafeElection {
 
   /** The excluded brokers that are taken for crashed. Even a fenced broker may be running again. */
   public List<Broker> perhapsRunning() {
-    return brokers(
-        way ->
-            way.excluded.stream()
-                .filter(node -> !way.runs(node) && !way.forecast.wasShutdownClean(node)));
+    return brokers(way ->
+        way.excluded.stream()
+            .filter(node -> !way.runs(node) && !way.forecast.wasShutdownClean(node)));
   }
 
   public List<Broker> toStart() {
@@ -125,10 +122,9 @@ public final class SafeElection {
 
   /** The replicas that were not given, and that an unclean election would pass over. */
   public List<Broker> unseen() {
-    return brokers(
-        way ->
-            way.forecast.state().replicas().stream()
-                .filter(node -> way.isByHand && !way.forecast.logs().containsKey(node)));
+    return brokers(way ->
+        way.forecast.state().replicas().stream()
+            .filter(node -> way.isByHand && !way.forecast.logs().containsKey(node)));
   }
 
   /** Whether the unseen replicas are all on brokers that were given, but lack those logs. */
@@ -144,12 +140,11 @@ public final class SafeElection {
   /** The partitions that need an unclean election, with their replicas. */
   public Map<TopicPartition, List<Integer>> byHand() {
     Map<TopicPartition, List<Integer>> replicas = new TreeMap<>();
-    ways.forEach(
-        (partition, way) -> {
-          if (way.isByHand) {
-            replicas.put(partition, way.forecast.state().replicas());
-          }
-        });
+    ways.forEach((partition, way) -> {
+      if (way.isByHand) {
+        replicas.put(partition, way.forecast.state().replicas());
+      }
+    });
     return replicas;
   }
 

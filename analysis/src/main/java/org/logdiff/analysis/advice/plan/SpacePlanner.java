@@ -89,9 +89,8 @@ public final class SpacePlanner {
    */
   public static Plan of(EvidenceView view, Broker broker, List<Need> needs, long brokerBytes) {
     Map<String, Long> byTopic = new HashMap<>();
-    needs.forEach(
-        need ->
-            byTopic.merge(need.type().id() + " " + need.topic(), need.relief().bytes(), Long::sum));
+    needs.forEach(need ->
+        byTopic.merge(need.type().id() + " " + need.topic(), need.relief().bytes(), Long::sum));
     Map<ActionType, Map<Path, Target>> targets = new LinkedHashMap<>();
     for (Need need : needs) {
       if (!TUNING.contains(need.type())
@@ -105,10 +104,8 @@ public final class SpacePlanner {
     boolean makesRoom =
         targets.containsKey(SpaceAction.MAKE_ROOM)
             || targets.containsKey(SpaceAction.ENLARGE_VOLUME);
-    targets.forEach(
-        (type, all) ->
-            actions.add(
-                new Action(type, phaseOf(type, makesRoom), broker, List.copyOf(all.values()))));
+    targets.forEach((type, all) ->
+        actions.add(new Action(type, phaseOf(type, makesRoom), broker, List.copyOf(all.values()))));
     actions.sort(
         Comparator.comparingInt(SpacePlanner::rank).thenComparingLong(action -> -bytes(action)));
     return Plan.of(

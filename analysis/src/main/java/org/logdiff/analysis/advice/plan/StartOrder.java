@@ -30,10 +30,8 @@ public final class StartOrder {
     List<Assessment> partitions = all.stream().filter(each -> !each.isMetadataLog()).toList();
     if (partitions.stream().anyMatch(each -> each.placement().leader() >= 0)
         || actions.stream()
-            .anyMatch(
-                action ->
-                    action.type() == ClusterAction.KEEP_STOPPED
-                        || action.type() == FileAction.SALVAGE)
+            .anyMatch(action ->
+                action.type() == ClusterAction.KEEP_STOPPED || action.type() == FileAction.SALVAGE)
         || partitions.stream().noneMatch(StartOrder::dependsOnOrder)) {
       return actions;
     }
@@ -83,10 +81,9 @@ public final class StartOrder {
   /** Whether it has records at its end that it keeps only as the leader. */
   static boolean hasTail(Assessment partition, AssessedReplica replica) {
     return partition.allFindings().stream()
-        .anyMatch(
-            each ->
-                KindMeaning.of(each) == KindMeaning.DIVERGED_TAIL
-                    && replica.name().equals(each.replica()));
+        .anyMatch(each ->
+            KindMeaning.of(each) == KindMeaning.DIVERGED_TAIL
+                && replica.name().equals(each.replica()));
   }
 
   /**
@@ -124,11 +121,10 @@ public final class StartOrder {
    */
   public static List<Broker> of(List<Assessment> partitions) {
     Map<String, Broker> brokers = new LinkedHashMap<>();
-    partitions.forEach(
-        partition ->
-            partition.replicas().stream()
-                .filter(each -> !partition.isRunning(each))
-                .forEach(each -> brokers.putIfAbsent(each.name(), each.broker())));
+    partitions.forEach(partition ->
+        partition.replicas().stream()
+            .filter(each -> !partition.isRunning(each))
+            .forEach(each -> brokers.putIfAbsent(each.name(), each.broker())));
     List<Assessment> depending = partitions.stream().filter(StartOrder::dependsOnOrder).toList();
     List<Assessment> withWrongOne = depending.stream().filter(StartOrder::hasWrongOne).toList();
     return brokers.values().stream()
@@ -137,10 +133,9 @@ public final class StartOrder {
                 .thenComparing(
                     fewest(
                             depending.stream()
-                                .flatMap(
-                                    each ->
-                                        eligible(each).stream()
-                                            .filter(replica -> hasTail(each, replica))))
+                                .flatMap(each ->
+                                    eligible(each).stream()
+                                        .filter(replica -> hasTail(each, replica))))
                         .reversed())
                 .thenComparing(fewest(eligible(withWrongOne, replica -> true)).reversed())
                 .thenComparing(fewest(eligible(depending, replica -> true)))

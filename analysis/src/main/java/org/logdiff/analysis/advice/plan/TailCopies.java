@@ -137,13 +137,12 @@ public final class TailCopies {
       }
     }
     return byNode.entrySet().stream()
-        .map(
-            each ->
-                new Action(
-                    type,
-                    type.phase(),
-                    SafeElection.broker(each.getKey(), election.assessments()),
-                    List.copyOf(each.getValue().values())))
+        .map(each ->
+            new Action(
+                type,
+                type.phase(),
+                SafeElection.broker(each.getKey(), election.assessments()),
+                List.copyOf(each.getValue().values())))
         .toList();
   }
 
@@ -151,9 +150,8 @@ public final class TailCopies {
   public static boolean stopsRecipient(Action copy) {
     return copy.assessments().stream()
         .flatMap(partition -> partition.placement().forecast().stream())
-        .allMatch(
-            next ->
-                !next.isAfterCrash() && next.state().running().contains(copy.broker().nodeId()));
+        .allMatch(next ->
+            !next.isAfterCrash() && next.state().running().contains(copy.broker().nodeId()));
   }
 
   /** From a replica without a known loss, if there is one. */
@@ -168,19 +166,17 @@ public final class TailCopies {
 
   private static boolean isIntact(Integer node, Assessment partition) {
     return partition.allFindings().stream()
-        .filter(
-            finding ->
-                partition
-                    .replica(finding.replica())
-                    .map(each -> node.equals(each.broker().nodeId()))
-                    .orElse(true))
-        .noneMatch(
-            finding ->
-                finding.kind() == FindingKind.DAMAGED_BATCH
-                    || finding.kind() == FindingKind.MISSING_SEGMENT
-                    || finding.detail().divergence().survivesTruncation()
-                    || finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG)
-                    || (finding.detail().hazard() != null
-                        && finding.detail().hazard().cause() == Hazard.Cause.OTHER_PARTITIONS_LOG));
+        .filter(finding ->
+            partition
+                .replica(finding.replica())
+                .map(each -> node.equals(each.broker().nodeId()))
+                .orElse(true))
+        .noneMatch(finding ->
+            finding.kind() == FindingKind.DAMAGED_BATCH
+                || finding.kind() == FindingKind.MISSING_SEGMENT
+                || finding.detail().divergence().survivesTruncation()
+                || finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG)
+                || (finding.detail().hazard() != null
+                    && finding.detail().hazard().cause() == Hazard.Cause.OTHER_PARTITIONS_LOG));
   }
 }

@@ -111,10 +111,9 @@ public record Target(
 
   boolean hasUnconfirmedBeginning() {
     return findings.stream()
-        .anyMatch(
-            each ->
-                each.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
-                    && KindTable.lacksBeginning(each));
+        .anyMatch(each ->
+            each.kind() == FindingKind.POSSIBLY_MISSING_BEGINNING
+                && KindTable.lacksBeginning(each));
   }
 
   /** The offsets of its findings and of its open transactions. */
@@ -149,10 +148,9 @@ public record Target(
 
   static List<Impact> servedImpacts(Assessment partition) {
     return partition.facts().comparison().impacts().stream()
-        .filter(
-            impact ->
-                impact.leadership() != Impact.Leadership.HAS_NOT_LED
-                    || mayBeReadAsFollower(partition, impact.replica()))
+        .filter(impact ->
+            impact.leadership() != Impact.Leadership.HAS_NOT_LED
+                || mayBeReadAsFollower(partition, impact.replica()))
         .toList();
   }
 
@@ -210,9 +208,8 @@ public record Target(
             .map(AssessedReplica::broker)
             .toList();
     return open.stream()
-                .allMatch(
-                    each ->
-                        each.replica() != null && each.detail().divergence().survivesTruncation())
+                .allMatch(each ->
+                    each.replica() != null && each.detail().divergence().survivesTruncation())
             && named.size() < assessment.replicas().size()
             && leaders().assigned().size() == assessment.replicas().size()
             && named.stream().allMatch(each -> each.nodeId() != null)
@@ -242,10 +239,9 @@ public record Target(
                 preconditions.stream()
                     .filter(each -> !from.preconditions().contains(each))
                     .filter(each -> to instanceof ClusterAction)
-                    .filter(
-                        each ->
-                            to != ClusterAction.WRITE_KEYS
-                                || each != Precondition.SOURCE_HAS_DECIDED_KEYS),
+                    .filter(each ->
+                        to != ClusterAction.WRITE_KEYS
+                            || each != Precondition.SOURCE_HAS_DECIDED_KEYS),
                 to.preconditions().stream())
             .distinct()
             .toList());
@@ -277,24 +273,22 @@ public record Target(
   private Stream<String> lackedByAllAfterRebuild() {
     return assessment.keyRepair().stream()
         .filter(repair -> repair.rebuilt().size() == assessment.replicas().size() - 1)
-        .flatMap(
-            repair ->
-                assessment.replicas().stream()
-                    .flatMap(each -> Aliases.ofCopy(assessment, repair.sources().get(0), each)));
+        .flatMap(repair ->
+            assessment.replicas().stream()
+                .flatMap(each -> Aliases.ofCopy(assessment, repair.sources().get(0), each)));
   }
 
   private Stream<String> lackedByAllNow() {
     return FindingGroup.of(assessment.findings()).stream()
-        .flatMap(
-            group -> {
-              List<Finding> replaced =
-                  group.findings().stream()
-                      .filter(each -> FindingActions.isReplacedOnAll(assessment, each))
-                      .toList();
-              return group.isMany() && replaced.size() == group.findings().size()
-                  ? Stream.of(Aliases.lasting(group))
-                  : FurtherKeys.fingerprints(replaced).stream();
-            });
+        .flatMap(group -> {
+          List<Finding> replaced =
+              group.findings().stream()
+                  .filter(each -> FindingActions.isReplacedOnAll(assessment, each))
+                  .toList();
+          return group.isMany() && replaced.size() == group.findings().size()
+              ? Stream.of(Aliases.lasting(group))
+              : FurtherKeys.fingerprints(replaced).stream();
+        });
   }
 
   private static boolean mayBeReadAsFollower(Assessment assessment, String replica) {

@@ -44,12 +44,11 @@ final class UnseenReplicaSteps {
     boolean waits =
         copiesUnseen || (unseen.exist() && partition.facts().command().aboutToStart().isEmpty());
     PartitionActions request = new PartitionActions(partition);
-    settling.forEach(
-        action ->
-            request.add(
-                waits ? Note.GIVE_OTHER_REPLICAS : Note.FIND_OTHER_REPLICAS,
-                null,
-                action.targets().get(0).findings()));
+    settling.forEach(action ->
+        request.add(
+            waits ? Note.GIVE_OTHER_REPLICAS : Note.FIND_OTHER_REPLICAS,
+            null,
+            action.targets().get(0).findings()));
     return Stream.concat(
             actions.stream()
                 .filter(action -> action.type() != Note.FIND_OTHER_REPLICAS)
@@ -66,11 +65,10 @@ final class UnseenReplicaSteps {
     Set<String> waiting = waitingIn(actions);
     List<Action> others =
         actions.stream()
-            .filter(
-                action ->
-                    action.type() != ClusterAction.PAUSE_COMPACTION
-                        || !action.assessments().stream()
-                            .allMatch(each -> waiting.contains(each.partition()) && isDown(each)))
+            .filter(action ->
+                action.type() != ClusterAction.PAUSE_COMPACTION
+                    || !action.assessments().stream()
+                        .allMatch(each -> waiting.contains(each.partition()) && isDown(each)))
             .toList();
     return others.stream().allMatch(action -> action.type().effect() == ActionType.Effect.NONE)
         ? others

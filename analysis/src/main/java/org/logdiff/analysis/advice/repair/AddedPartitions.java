@@ -52,33 +52,30 @@ public final class AddedPartitions {
     Map<String, Integer> seenByPartition = new HashMap<>();
     Set<String> withOtherPartitioner = new HashSet<>();
     if (decisions.scope().values().stream().anyMatch(each -> each.partitionCount() > 1)) {
-      decisions.forEach(
-          key -> {
-            Map<Bytes, ScopedPartition> sample =
-                samples.computeIfAbsent(key.topic(), any -> new HashMap<>());
-            if (sample.size() < MOST_SAMPLED_KEYS) {
-              sample.put(key.key(), decisions.partitionOf(key));
-            }
-            if (seenByPartition.merge(key.partitionName(), 1, Integer::sum)
-                    <= KEYS_OF_EACH_PARTITION
-                && !fitsAnyCount(key.key(), decisions.partitionOf(key))) {
-              withOtherPartitioner.add(key.topic());
-            }
-          });
+      decisions.forEach(key -> {
+        Map<Bytes, ScopedPartition> sample =
+            samples.computeIfAbsent(key.topic(), any -> new HashMap<>());
+        if (sample.size() < MOST_SAMPLED_KEYS) {
+          sample.put(key.key(), decisions.partitionOf(key));
+        }
+        if (seenByPartition.merge(key.partitionName(), 1, Integer::sum) <= KEYS_OF_EACH_PARTITION
+            && !fitsAnyCount(key.key(), decisions.partitionOf(key))) {
+          withOtherPartitioner.add(key.topic());
+        }
+      });
     }
     samples.keySet().removeAll(withOtherPartitioner);
     samples
         .values()
-        .removeIf(
-            sample -> {
-              int count = sample.values().iterator().next().partitionCount();
-              return fits(sample, ClientHashes::java, count)
-                  || (sample.size() >= LEAST_KEYS_OF_OTHER_CLIENT
-                      && (fits(sample, ClientHashes::librdkafka, count)
-                          || fits(sample, ClientHashes::sarama, count)))
-                  || IntStream.range(1, count)
-                      .noneMatch(fewer -> fits(sample, ClientHashes::java, fewer));
-            });
+        .removeIf(sample -> {
+          int count = sample.values().iterator().next().partitionCount();
+          return fits(sample, ClientHashes::java, count)
+              || (sample.size() >= LEAST_KEYS_OF_OTHER_CLIENT
+                  && (fits(sample, ClientHashes::librdkafka, count)
+                      || fits(sample, ClientHashes::sarama, count)))
+              || IntStream.range(1, count)
+                  .noneMatch(fewer -> fits(sample, ClientHashes::java, fewer));
+        });
     return samples.keySet();
   }
 

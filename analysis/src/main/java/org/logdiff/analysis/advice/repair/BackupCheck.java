@@ -108,11 +108,9 @@ public final class BackupCheck implements AutoCloseable {
     long lacking =
         IntStream.range(0, numbers.length)
             .filter(key -> !unsettled.get(key))
-            .filter(
-                key ->
-                    isLacking(
-                        numbers[key],
-                        digestsByReplica.stream().mapToLong(each -> each[key]).toArray()))
+            .filter(key ->
+                isLacking(
+                    numbers[key], digestsByReplica.stream().mapToLong(each -> each[key]).toArray()))
             .count();
     if (lacking > 0) {
       throw new BadInput(

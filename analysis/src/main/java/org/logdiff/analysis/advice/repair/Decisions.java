@@ -51,12 +51,11 @@ public final class Decisions {
 
   /** The keys of the partitions on which the script works. */
   public void forEach(SavedKeys.Listener listener) throws IOException {
-    saved.forEach(
-        key -> {
-          if (partitionOf(key) != null) {
-            listener.accept(key);
-          }
-        });
+    saved.forEach(key -> {
+      if (partitionOf(key) != null) {
+        listener.accept(key);
+      }
+    });
   }
 
   /** Whoever gives a list expects it to check a put-back or a statement, for every key. */

@@ -81,10 +81,9 @@ public final class DisputedKeys {
     // A file whose keys the plan writes must have none that an unseen replica may decide.
     boolean isWritten =
         plan.actions().stream()
-            .anyMatch(
-                action ->
-                    action.type() == ClusterAction.DECIDE_KEYS
-                        || action.type() == ClusterAction.WRITE_FOR_CONSUMERS);
+            .anyMatch(action ->
+                action.type() == ClusterAction.DECIDE_KEYS
+                    || action.type() == ClusterAction.WRITE_FOR_CONSUMERS);
     return plan.actions().stream()
         .filter(action -> !isWritten || action.type() != Note.GIVE_OTHER_REPLICAS)
         .filter(action -> STEPS_THAT_NEED_KEYS.contains(action.type()))
@@ -185,13 +184,12 @@ public final class DisputedKeys {
               partition,
               key.key(),
               IntStream.range(0, replicas)
-                  .mapToObj(
-                      r ->
-                          new DisputedKey.OnReplica(
-                              partition.replicas().get(r).broker(),
-                              recordIn(row, COLUMNS_PER_REPLICA * r, key.bytes()),
-                              recordIn(row, COLUMNS_PER_REPLICA * r + 1, key.bytes()),
-                              proposals.isOutdated(key, row, r)))
+                  .mapToObj(r ->
+                      new DisputedKey.OnReplica(
+                          partition.replicas().get(r).broker(),
+                          recordIn(row, COLUMNS_PER_REPLICA * r, key.bytes()),
+                          recordIn(row, COLUMNS_PER_REPLICA * r + 1, key.bytes()),
+                          proposals.isOutdated(key, row, r)))
                   .toList(),
               proposals.of(key, row)));
       count++;

@@ -99,12 +99,11 @@ public final class Gate {
   }
 
   public void forEach(Listener listener) throws IOException {
-    decisions.forEach(
-        key -> {
-          if (request.isWanted().test(key)) {
-            listener.accept(changeOf(key));
-          }
-        });
+    decisions.forEach(key -> {
+      if (request.isWanted().test(key)) {
+        listener.accept(changeOf(key));
+      }
+    });
   }
 
   /**
@@ -115,16 +114,15 @@ public final class Gate {
     if (!isOpenWith(approvedCode)) {
       return;
     }
-    forEach(
-        change -> {
-          if (change.means() == Means.WRITE) {
-            writes.accept(change);
-            store.set(change.key(), Mark.WRITTEN, true);
-          }
-          if (change.means() == Means.WRITE || change.means() == Means.REBUILD) {
-            change.ruling().decision().ifPresent(decision -> remember(change, decision));
-          }
-        });
+    forEach(change -> {
+      if (change.means() == Means.WRITE) {
+        writes.accept(change);
+        store.set(change.key(), Mark.WRITTEN, true);
+      }
+      if (change.means() == Means.WRITE || change.means() == Means.REBUILD) {
+        change.ruling().decision().ifPresent(decision -> remember(change, decision));
+      }
+    });
   }
 
   /**

@@ -36,18 +36,17 @@ public final class PresentLogs {
     servedDigests = new long[sinceOffsets.length];
     lastProducerIds = new long[sinceOffsets.length];
     Map<String, Long> endOffsets = new LinkedHashMap<>();
-    decisions.forEach(
-        key -> {
-          sinceOffsets[key.number()] = key.sinceOffset();
-          newestValueOffsets[key.number()] = key.newestValueOffset();
-          key.values()
-              .forEach(each -> savedValues.add(key.number() + " " + Copies.digest(each.value())));
-          // The files of early releases have no end offset.
-          endOffsets.merge(
-              key.partitionName(),
-              key.endOffset() == Long.MAX_VALUE ? key.sinceOffset() : key.endOffset(),
-              Math::max);
-        });
+    decisions.forEach(key -> {
+      sinceOffsets[key.number()] = key.sinceOffset();
+      newestValueOffsets[key.number()] = key.newestValueOffset();
+      key.values()
+          .forEach(each -> savedValues.add(key.number() + " " + Copies.digest(each.value())));
+      // The files of early releases have no end offset.
+      endOffsets.merge(
+          key.partitionName(),
+          key.endOffset() == Long.MAX_VALUE ? key.sinceOffset() : key.endOffset(),
+          Math::max);
+    });
     try (SavedIndex index = SavedIndex.byBytes(decisions.saved())) {
       for (Map.Entry<String, Long> each : endOffsets.entrySet()) {
         read(copies, decisions.scope().get(each.getKey()), each.getValue(), index);

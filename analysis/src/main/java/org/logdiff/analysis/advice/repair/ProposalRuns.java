@@ -97,9 +97,8 @@ public record ProposalRuns(List<Integer> nodeIds, Map<String, NavigableMap<Long,
   /** The node ids, and then the runs. */
   List<String> words() {
     List<String> words = new ArrayList<>(nodeIds.stream().map(Object::toString).toList());
-    runs.forEach(
-        (pattern, own) ->
-            own.forEach((offset, choice) -> words.add(pattern + "_" + offset + "_" + choice)));
+    runs.forEach((pattern, own) ->
+        own.forEach((offset, choice) -> words.add(pattern + "_" + offset + "_" + choice)));
     return words;
   }
 

@@ -132,10 +132,9 @@ final class Proposals {
       return partition.keyRepair().isPresent()
               && plan.actions().stream()
                   .flatMap(action -> action.question().stream())
-                  .anyMatch(
-                      question ->
-                          question.application().equals(partition.application().get())
-                              && question.isProposed())
+                  .anyMatch(question ->
+                      question.application().equals(partition.application().get())
+                          && question.isProposed())
           ? Basis.LIKELY
           : Basis.NONE;
     }
@@ -163,13 +162,10 @@ final class Proposals {
     }
     boolean isProvenDeleted = deleted.get(row) && partition.provenSources().isEmpty();
     return (runs.isPresent() ? runs.get().of(offsetsOf(key)) : trustedValue(key, row))
-        .map(
-            offset ->
-                new Proposal(
-                    offset,
-                    basis == Basis.PROVEN
-                        || basis == Basis.STATED
-                        || (isProvenDeleted && offset < 0)));
+        .map(offset ->
+            new Proposal(
+                offset,
+                basis == Basis.PROVEN || basis == Basis.STATED || (isProvenDeleted && offset < 0)));
   }
 
   /**

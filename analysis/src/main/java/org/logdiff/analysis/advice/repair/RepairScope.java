@@ -157,24 +157,21 @@ public record RepairScope(
 
   private static String joined(Collection<?> items) {
     return items.stream()
-        .map(
-            each ->
-                UNSAFE
-                    .matcher(each.toString())
-                    .replaceAll(found -> "%" + found.group().codePointAt(0) + "%"))
+        .map(each ->
+            UNSAFE
+                .matcher(each.toString())
+                .replaceAll(found -> "%" + found.group().codePointAt(0) + "%"))
         .collect(Collectors.joining(","));
   }
 
   private static Stream<String> split(String field) {
     return Stream.of(field.split(",", -1))
         .filter(each -> !each.isEmpty())
-        .map(
-            each ->
-                ESCAPE
-                    .matcher(each)
-                    .replaceAll(
-                        found ->
-                            Matcher.quoteReplacement(
-                                Character.toString(Integer.parseInt(found.group(1))))));
+        .map(each ->
+            ESCAPE
+                .matcher(each)
+                .replaceAll(found ->
+                    Matcher.quoteReplacement(
+                        Character.toString(Integer.parseInt(found.group(1))))));
   }
 }

@@ -58,18 +58,15 @@ public final class RepairVerification {
    */
   public void check(Predicate<SavedKey> isWanted, Map<String, Long> expiredOffsets)
       throws IOException {
-    decisions.forEach(
-        key ->
-            decisions
-                .forWriting(key)
-                .decision()
-                .filter(any -> isWanted.test(key))
-                .filter(
-                    each ->
-                        each.equals(Decision.DELETE)
-                            || key.sinceOffset()
-                                > expiredOffsets.getOrDefault(key.partitionName(), -1L))
-                .ifPresent(each -> expect(key, each)));
+    decisions.forEach(key ->
+        decisions
+            .forWriting(key)
+            .decision()
+            .filter(any -> isWanted.test(key))
+            .filter(each ->
+                each.equals(Decision.DELETE)
+                    || key.sinceOffset() > expiredOffsets.getOrDefault(key.partitionName(), -1L))
+            .ifPresent(each -> expect(key, each)));
     try (SavedIndex index = SavedIndex.byBytes(decisions.saved())) {
       for (Map.Entry<String, IntStream.Builder> partition : keysByPartition.entrySet()) {
         int[] keys = partition.getValue().build().toArray();
@@ -79,12 +76,11 @@ public final class RepairVerification {
       }
     }
     AnswerStore store = decisions.store();
-    decisions.forEach(
-        key -> {
-          if (hasNewer.get(key.number()) && store.has(key, Mark.WRITTEN)) {
-            store.set(key, Mark.HAD_NEWER_RECORD, true);
-          }
-        });
+    decisions.forEach(key -> {
+      if (hasNewer.get(key.number()) && store.has(key, Mark.WRITTEN)) {
+        store.set(key, Mark.HAD_NEWER_RECORD, true);
+      }
+    });
     report();
   }
 
@@ -150,13 +146,12 @@ public final class RepairVerification {
 
   private void report() throws IOException {
     if (!wrong.isEmpty()) {
-      decisions.forEach(
-          key -> {
-            if (examples.containsKey(key.number())) {
-              out.accept(
-                  "  " + key.partitionName() + ": " + examples.get(key.number()) + key.readable());
-            }
-          });
+      decisions.forEach(key -> {
+        if (examples.containsKey(key.number())) {
+          out.accept(
+              "  " + key.partitionName() + ": " + examples.get(key.number()) + key.readable());
+        }
+      });
       throw new BadInput(
           "The verification has failed for %s of %s.".formatted(wrong.cardinality(), keys(count)));
     }

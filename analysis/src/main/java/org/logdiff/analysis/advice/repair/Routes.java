@@ -25,22 +25,20 @@ public final class Routes {
   Routes(Decisions decisions, Predicate<SavedKey> isSuperseded) throws IOException {
     this.decisions = decisions;
     decisions.scope().keySet().forEach(name -> tallies.put(name, new Tally()));
-    decisions.forEach(
-        key -> {
-          Tally tally = tallies.get(key.partitionName());
-          key.versions().forEach(each -> tally.brokers.add(each.nodeId()));
-          if (!isSuperseded.test(key)) {
-            add(key, tally);
-          }
-        });
+    decisions.forEach(key -> {
+      Tally tally = tallies.get(key.partitionName());
+      key.versions().forEach(each -> tally.brokers.add(each.nodeId()));
+      if (!isSuperseded.test(key)) {
+        add(key, tally);
+      }
+    });
     decisions
         .scope()
-        .forEach(
-            (name, partition) -> {
-              if (!tallies.get(name).needsAnswer) {
-                partition.plan().ifPresent(plan -> routes.put(name, route(partition, plan)));
-              }
-            });
+        .forEach((name, partition) -> {
+          if (!tallies.get(name).needsAnswer) {
+            partition.plan().ifPresent(plan -> routes.put(name, route(partition, plan)));
+          }
+        });
   }
 
   private void add(SavedKey key, Tally tally) {
@@ -48,11 +46,10 @@ public final class Routes {
     tally.needsAnswer |= needsAnswer(key, ruling);
     ruling
         .decision()
-        .ifPresent(
-            decision ->
-                key.versions().stream()
-                    .filter(each -> !each.isOpen() && !key.decisionFor(each).equals(decision))
-                    .forEach(each -> tally.differing.add(each.nodeId())));
+        .ifPresent(decision ->
+            key.versions().stream()
+                .filter(each -> !each.isOpen() && !key.decisionFor(each).equals(decision))
+                .forEach(each -> tally.differing.add(each.nodeId())));
   }
 
   /** Correct replicas can differ in a key, as after retention. That is no reason for a question. */

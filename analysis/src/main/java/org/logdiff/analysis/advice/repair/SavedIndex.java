@@ -16,13 +16,11 @@ public final class SavedIndex implements AutoCloseable {
 
   public SavedIndex(SavedKeys saved, Function<SavedKey, String> name) throws IOException {
     index = new KeyIndex(PagePool.unlimited(), saved.size());
-    saved.forEach(
-        key -> {
-          if (!index.add(hash(name.apply(key)))) {
-            throw new BadInput(
-                saved.path(), key.number() + 1L, "an earlier line has the same key.");
-          }
-        });
+    saved.forEach(key -> {
+      if (!index.add(hash(name.apply(key)))) {
+        throw new BadInput(saved.path(), key.number() + 1L, "an earlier line has the same key.");
+      }
+    });
   }
 
   /** For {@link #numberOf(String, Bytes)}. */

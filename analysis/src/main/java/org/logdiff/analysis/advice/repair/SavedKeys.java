@@ -42,11 +42,10 @@ public interface SavedKeys {
   }
 
   default void forEachOf(String topic, Listener listener) throws IOException {
-    forEach(
-        key -> {
-          if (key.topic().equals(topic)) {
-            listener.accept(key);
-          }
-        });
+    forEach(key -> {
+      if (key.topic().equals(topic)) {
+        listener.accept(key);
+      }
+    });
   }
 }

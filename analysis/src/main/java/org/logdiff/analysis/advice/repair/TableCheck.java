@@ -169,18 +169,17 @@ public final class TableCheck {
   /** The application may have deleted or created a control while the table was being filled in. */
   public void check(Path table, Optional<Copies> copies) throws IOException {
     Map<Integer, Fate> fates = copies.isEmpty() ? Map.of() : fatesOfWrong(copies.get());
-    wrong.forEach(
-        (id, key) -> {
-          Fate fate = fates.get(id.keyHash());
-          if (copies.isEmpty() || fate == Fate.of(id.isLive())) {
-            all.add(id.isLive(), !id.isLive(), key);
-          } else if (fate == null) {
-            unknownControls++;
-            of(id.group()).doubt();
-          } else {
-            of(id.group()).leaveOut(id.isLive());
-          }
-        });
+    wrong.forEach((id, key) -> {
+      Fate fate = fates.get(id.keyHash());
+      if (copies.isEmpty() || fate == Fate.of(id.isLive())) {
+        all.add(id.isLive(), !id.isLive(), key);
+      } else if (fate == null) {
+        unknownControls++;
+        of(id.group()).doubt();
+      } else {
+        of(id.group()).leaveOut(id.isLive());
+      }
+    });
     if (all.hasFailed()) {
       throw new BadInput(
           (all.live().wrong() > 0

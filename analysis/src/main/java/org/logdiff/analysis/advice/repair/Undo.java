@@ -23,21 +23,19 @@ public final class Undo {
    */
   public static void decide(Decisions decisions, Optional<PresentLogs> logs) throws IOException {
     Set<String> recorded = new HashSet<>();
-    decisions.forEach(
-        key -> {
-          if (!decisions.isPutBack(key) && decisions.store().released(key).isPresent()) {
-            recorded.add(key.partitionName());
-          }
-        });
-    decisions.forEach(
-        key -> {
-          if (!decisions.isPutBack(key)) {
-            (recorded.contains(key.partitionName())
-                    ? byRecord(decisions, key)
-                    : logs.flatMap(each -> byLogs(each, key)))
-                .ifPresent(each -> decisions.undo(key, each));
-          }
-        });
+    decisions.forEach(key -> {
+      if (!decisions.isPutBack(key) && decisions.store().released(key).isPresent()) {
+        recorded.add(key.partitionName());
+      }
+    });
+    decisions.forEach(key -> {
+      if (!decisions.isPutBack(key)) {
+        (recorded.contains(key.partitionName())
+                ? byRecord(decisions, key)
+                : logs.flatMap(each -> byLogs(each, key)))
+            .ifPresent(each -> decisions.undo(key, each));
+      }
+    });
   }
 
   /**
@@ -54,11 +52,10 @@ public final class Undo {
         .store()
         .servedBefore(key)
         .filter(each -> !each.equals(made))
-        .or(
-            () ->
-                made.deletes() || isStated
-                    ? newest(key, each -> !key.decisionFor(each).equals(made))
-                    : Optional.empty());
+        .or(() ->
+            made.deletes() || isStated
+                ? newest(key, each -> !key.decisionFor(each).equals(made))
+                : Optional.empty());
   }
 
   /**

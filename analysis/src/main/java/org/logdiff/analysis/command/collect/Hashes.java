@@ -51,10 +51,9 @@ record Hashes(Optional<UnaryOperator<byte[]>> secret) {
   /** In place of a group's name or a transactional id. */
   String name(String name) {
     return secret
-        .map(
-            hash ->
-                HexFormat.of()
-                    .formatHex(hash.apply(name.getBytes(StandardCharsets.UTF_8)), 0, KEY_BYTES))
+        .map(hash ->
+            HexFormat.of()
+                .formatHex(hash.apply(name.getBytes(StandardCharsets.UTF_8)), 0, KEY_BYTES))
         .orElse(name);
   }
 

@@ -232,14 +232,13 @@ public final class SlimCollector {
         PartitionDirectory.list(view, path)
             .filter(directory -> !directory.segments().isEmpty())
             .flatMap(PartitionDirectory::name);
-    name.ifPresent(
-        own ->
-            selection =
-                new PartitionSelection(
-                    Stream.concat(
-                            selection.partitions().stream(), Stream.of(own.partition().toString()))
-                        .toList(),
-                    selection.topicGlobs()));
+    name.ifPresent(own ->
+        selection =
+            new PartitionSelection(
+                Stream.concat(
+                        selection.partitions().stream(), Stream.of(own.partition().toString()))
+                    .toList(),
+                selection.topicGlobs()));
     return name.isPresent() ? path.getParent() : path;
   }
 
@@ -296,15 +295,14 @@ public final class SlimCollector {
     SlimCopies.of(view).requireWhole(directory.listing());
     List<NotExamined> own = new ArrayList<>();
     GivenFiles.note(null, directory.listing(), own);
-    own.forEach(
-        note ->
-            notes.add(
-                new NotExamined(
-                    null,
-                    directory.name().name() + "/" + note.what(),
-                    note.why(),
-                    note.leavesVerdictOpen(),
-                    note.isRemark())));
+    own.forEach(note ->
+        notes.add(
+            new NotExamined(
+                null,
+                directory.name().name() + "/" + note.what(),
+                note.why(),
+                note.leavesVerdictOpen(),
+                note.isRemark())));
     if (!directory.isSteady()) {
       notes.add(
           new NotExamined(
@@ -350,11 +348,10 @@ public final class SlimCollector {
         copies.stream().mapToLong(CopyWriter::verbatimBytes).sum(),
         FurtherKeys.count(
             check.stream()
-                .flatMap(
-                    report ->
-                        Stream.concat(
-                            report.logDirs().stream().map(CheckedLogDir::findings),
-                            report.partitions().stream().map(CheckedPartition::findings)))
+                .flatMap(report ->
+                    Stream.concat(
+                        report.logDirs().stream().map(CheckedLogDir::findings),
+                        report.partitions().stream().map(CheckedPartition::findings)))
                 .flatMap(List::stream)
                 .toList(),
             Severity.ERROR),
@@ -424,13 +421,12 @@ public final class SlimCollector {
   private CheckReport quote(List<CopyWriter> copies) throws IOException {
     Shown.Scope scope = Shown.begin();
     try {
-      Shown.use(
-          (kind, name) ->
-              MarkedNames.mark(
-                  kind,
-                  kind == Naming.Kind.GROUP || kind == Naming.Kind.TRANSACTIONAL_ID
-                      ? hashes.name(name)
-                      : name));
+      Shown.use((kind, name) ->
+          MarkedNames.mark(
+              kind,
+              kind == Naming.Kind.GROUP || kind == Naming.Kind.TRANSACTIONAL_ID
+                  ? hashes.name(name)
+                  : name));
       return quoteWithMarks(copies);
     } catch (IOException e) {
       throw new IOException(MarkedNames.plain(Unreadable.why(e)), e);
@@ -514,10 +510,9 @@ public final class SlimCollector {
               wasRunning,
               new SlimManifest.Selection(selection.partitions(), selection.topicGlobs()),
               source.notes.stream()
-                  .map(
-                      note ->
-                          new SlimManifest.Note(
-                              note.what(), note.why(), note.leavesVerdictOpen(), note.isRemark()))
+                  .map(note ->
+                      new SlimManifest.Note(
+                          note.what(), note.why(), note.leavesVerdictOpen(), note.isRemark()))
                   .toList(),
               copy.files()));
     }

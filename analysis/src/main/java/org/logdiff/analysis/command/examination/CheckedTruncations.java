@@ -53,11 +53,10 @@ public record CheckedTruncations(EvidenceView view, CheckRequest request, Broker
             .collect(Collectors.toMap(PartitionReport::partition, each -> each));
     List<CheckedPartition> partitions =
         report.partitions().stream()
-            .map(
-                each ->
-                    each.replica() != null && compared.containsKey(each.partition())
-                        ? with(each, compared.get(each.partition()))
-                        : each)
+            .map(each ->
+                each.replica() != null && compared.containsKey(each.partition())
+                    ? with(each, compared.get(each.partition()))
+                    : each)
             .toList();
     return partitions.equals(report.partitions())
         ? checked

@@ -40,10 +40,9 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
    */
   public Optional<Finding> wrongRecords(boolean isCompacted) {
     return findings()
-        .filter(
-            finding ->
-                (isCompacted && isLossOfSome(finding))
-                    || finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG))
+        .filter(finding ->
+            (isCompacted && isLossOfSome(finding))
+                || finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG))
         .findFirst();
   }
 
@@ -68,11 +67,10 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
   public Optional<Finding> conflict(boolean countsTail) {
     return findings()
         .filter(finding -> finding.kind() == FindingKind.CONFLICTING_RECORD)
-        .filter(
-            finding ->
-                countsTail
-                    || finding.replica() == null
-                    || finding.detail().divergence().is(DivergenceFacts.Type.ALTERED_RECORD))
+        .filter(finding ->
+            countsTail
+                || finding.replica() == null
+                || finding.detail().divergence().is(DivergenceFacts.Type.ALTERED_RECORD))
         .findFirst();
   }
 
@@ -86,10 +84,9 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
   public List<Finding> recordsElsewhere() {
     return partition.findings().stream()
         .filter(finding -> finding.kind() == FindingKind.UNEVEN_COMPACTION)
-        .filter(
-            finding ->
-                finding.effects().stream()
-                    .anyMatch(effect -> effect.replicas().contains(replica.name())))
+        .filter(finding ->
+            finding.effects().stream()
+                .anyMatch(effect -> effect.replicas().contains(replica.name())))
         .toList();
   }
 
@@ -99,14 +96,13 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
         .filter(
             finding -> finding.kind() == FindingKind.MISSING_SEGMENT && finding.replica() != null)
         .flatMap(finding -> finding.candidateOffsets().stream())
-        .map(
-            offsets ->
-                new Entry(
-                    offsets,
-                    Location.OTHER_REPLICA,
-                    replica.directory(),
-                    Reason.MISSING,
-                    "the other replicas show that a segment is missing"))
+        .map(offsets ->
+            new Entry(
+                offsets,
+                Location.OTHER_REPLICA,
+                replica.directory(),
+                Reason.MISSING,
+                "the other replicas show that a segment is missing"))
         .toList();
   }
 

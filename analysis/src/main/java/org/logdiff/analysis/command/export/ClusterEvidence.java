@@ -51,10 +51,8 @@ final class ClusterEvidence {
             .flatMap(logDir -> LogDir.clusterIdIn(found.source().view(), logDir));
     return Intake.of(found.source().view(), others).brokers().stream()
         .flatMap(List::stream)
-        .filter(
-            path ->
-                cluster.isPresent()
-                    && LogDir.clusterIdIn(found.source().view(), path).equals(cluster));
+        .filter(path ->
+            cluster.isPresent() && LogDir.clusterIdIn(found.source().view(), path).equals(cluster));
   }
 
   ClusterMetadataLog metadata() {

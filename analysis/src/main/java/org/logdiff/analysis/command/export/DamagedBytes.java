@@ -83,16 +83,14 @@ final class DamagedBytes {
       return Optional.empty();
     }
     return repaired()
-        .map(
-            bytes ->
-                ByteBuffer.wrap(bytes)
-                    .putLong(
-                        RecordBatchHeader.BASE_OFFSET_POSITION, fits ? stored : hole.firstOffset())
-                    .putInt(
-                        RecordBatchHeader.BATCH_LENGTH_POSITION,
-                        bytes.length - RecordBatchHeader.LOG_OVERHEAD_BYTES)
-                    .put(RecordBatchHeader.MAGIC_POSITION, RecordBatchHeader.MAGIC)
-                    .array())
+        .map(bytes ->
+            ByteBuffer.wrap(bytes)
+                .putLong(RecordBatchHeader.BASE_OFFSET_POSITION, fits ? stored : hole.firstOffset())
+                .putInt(
+                    RecordBatchHeader.BATCH_LENGTH_POSITION,
+                    bytes.length - RecordBatchHeader.LOG_OVERHEAD_BYTES)
+                .put(RecordBatchHeader.MAGIC_POSITION, RecordBatchHeader.MAGIC)
+                .array())
         .map(bytes -> IntactBatch.of(bytes, true))
         .filter(batch -> batch.marker(new RecordCursor()).isPresent());
   }

@@ -165,10 +165,9 @@ public final class Export implements Closeable {
       }
       List<Seeker> seekers = others.stream().map(other -> new Seeker(other.given())).toList();
       Selection selection =
-          new Selection(
-              record ->
-                  (!request.isLatestOnly() || isLatest(record, latest))
-                      && (others.isEmpty() || isOnlyHere(record, seekers)));
+          new Selection(record ->
+              (!request.isLatestOnly() || isLatest(record, latest))
+                  && (others.isEmpty() || isOnlyHere(record, seekers)));
       boolean isInOrder = request.isLatestOnly() || !others.isEmpty() || !request.keys().isEmpty();
       ExportPass pass = pass(selection);
       sink.readFrom(given.topicId());
@@ -380,11 +379,10 @@ public final class Export implements Closeable {
     List<Entry> leftOut =
         given.segments().leftOut().stream()
             .filter(entry -> entry.touches(request.firstOffset(), request.lastOffset()))
-            .map(
-                entry ->
-                    entry.status() == Reason.Status.DISCARDED && !isLogEmpty
-                        ? entry
-                        : entry.judged(Reason.Status.IN_DOUBT))
+            .map(entry ->
+                entry.status() == Reason.Status.DISCARDED && !isLogEmpty
+                    ? entry
+                    : entry.judged(Reason.Status.IN_DOUBT))
             .toList();
     return given.balance(
         new OffsetRange(

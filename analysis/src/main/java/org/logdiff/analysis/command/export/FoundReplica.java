@@ -149,9 +149,8 @@ record FoundReplica(
       partition = named.or(() -> nameOf(parent).map(PartitionDirectoryName::partition));
     } else if (nameOf(path).isPresent()
         || PartitionDirectory.list(view, path)
-            .filter(
-                files ->
-                    !files.segments().isEmpty() || !LooseSegments.onlyDeletedIn(files).isEmpty())
+            .filter(files ->
+                !files.segments().isEmpty() || !LooseSegments.onlyDeletedIn(files).isEmpty())
             .isEmpty()) {
       return Optional.empty();
     }

@@ -98,20 +98,19 @@ public final class GivenReplica implements Closeable {
       List<String> failures) {
     try {
       return FoundReplica.find(view, directories, partition, names, notes, failures)
-          .flatMap(
-              found -> {
-                String topic = found.source().partition().topic();
-                ClusterEvidence cluster =
-                    new ClusterEvidence(
-                        view,
-                        Stream.concat(
-                                found.logDirs().stream(),
-                                ClusterEvidence.logDirsOfSameCluster(found, beside))
-                            .toList(),
-                        topic::equals,
-                        config);
-                return open(found, cluster, deleted, progress, notes, failures);
-              });
+          .flatMap(found -> {
+            String topic = found.source().partition().topic();
+            ClusterEvidence cluster =
+                new ClusterEvidence(
+                    view,
+                    Stream.concat(
+                            found.logDirs().stream(),
+                            ClusterEvidence.logDirsOfSameCluster(found, beside))
+                        .toList(),
+                    topic::equals,
+                    config);
+            return open(found, cluster, deleted, progress, notes, failures);
+          });
     } catch (IOException e) {
       failures.add(Unreadable.why(e));
       return Optional.empty();
@@ -306,15 +305,12 @@ public final class GivenReplica implements Closeable {
     Map<String, String> settings = new TreeMap<>();
     List<List<Integer>> assignment = new ArrayList<>();
     topicHistory()
-        .ifPresent(
-            history -> {
-              history
-                  .config()
-                  .forEach((name, set) -> settings.put(name, set.value().orElseThrow()));
-              new TreeMap<>(history.partitions())
-                  .values()
-                  .forEach(partition -> assignment.add(partition.last().replicas()));
-            });
+        .ifPresent(history -> {
+          history.config().forEach((name, set) -> settings.put(name, set.value().orElseThrow()));
+          new TreeMap<>(history.partitions())
+              .values()
+              .forEach(partition -> assignment.add(partition.last().replicas()));
+        });
     boolean isInDeleteDirectory =
         found
             .source()
@@ -331,10 +327,9 @@ public final class GivenReplica implements Closeable {
         settings,
         isShownUncompacted(),
         isInDeleteDirectory
-            ? cluster.stoppedBrokersWith(
-                name ->
-                    name.state() == PartitionDirectoryName.State.DELETE
-                        && name.partition().topic().equals(topic()))
+            ? cluster.stoppedBrokersWith(name ->
+                name.state() == PartitionDirectoryName.State.DELETE
+                    && name.partition().topic().equals(topic()))
             : hasDeletedRecords
                 ? cluster.stoppedBrokersWith(
                     name -> name.name().equals(found.source().partition().toString()))

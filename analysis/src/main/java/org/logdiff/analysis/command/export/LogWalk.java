@@ -218,11 +218,10 @@ public final class LogWalk implements Piece.Source {
     }
     Segment before = segments.get(segment - 1);
     whyMissing(before, next.baseOffset() - 1)
-        .ifPresent(
-            why -> {
-              begin(Hole.Kind.MISSING, before, before.sizeBytes(), why);
-              trouble.mayHoldMarker = true;
-            });
+        .ifPresent(why -> {
+          begin(Hole.Kind.MISSING, before, before.sizeBytes(), why);
+          trouble.mayHoldMarker = true;
+        });
   }
 
   /** The account judges the gaps between live segments; beside a deleted one, the settings do. */
@@ -231,11 +230,10 @@ public final class LogWalk implements Piece.Source {
     boolean isBesideDeleted = read.isDeleted(before) || read.isDeleted(segments.get(segment));
     return read.missingIn(dueOffset, lastOffset)
         .map(Entry::why)
-        .or(
-            () ->
-                isBesideDeleted && !given.config().isCompacted()
-                    ? Optional.of("no segment has them any more")
-                    : Optional.empty());
+        .or(() ->
+            isBesideDeleted && !given.config().isCompacted()
+                ? Optional.of("no segment has them any more")
+                : Optional.empty());
   }
 
   private boolean isSound() throws IOException {

@@ -217,11 +217,10 @@ public final class LostMarkers {
   private Optional<Proof> byCoordinator(TransactionRun run) {
     return coordinatorOutcome(run)
         .filter(outcome -> outcome.confidence() != Confidence.INFERRED)
-        .map(
-            outcome ->
-                new Proof(
-                    outcome.isCommit() ? LogOutcome.COMMITTED : LogOutcome.ABORTED,
-                    outcome.statement()));
+        .map(outcome ->
+            new Proof(
+                outcome.isCommit() ? LogOutcome.COMMITTED : LogOutcome.ABORTED,
+                outcome.statement()));
   }
 
   private Optional<CoordinatorOutcome> coordinatorOutcome(TransactionRun run) {
@@ -229,20 +228,19 @@ public final class LostMarkers {
     others.forEach(other -> logDirs.addAll(other.given().logDirs()));
     return given
         .partition()
-        .flatMap(
-            partition ->
-                coordinators
-                    .computeIfAbsent(
-                        run.producerId,
-                        id ->
-                            TransactionCoordinatorLog.read(
-                                given.replica().view(), logDirs, asked -> asked == id))
-                    .outcomeOf(
-                        run.producerId,
-                        run.epoch,
-                        run.firstTimestampMs,
-                        run.lastTimestampMs,
-                        partition));
+        .flatMap(partition ->
+            coordinators
+                .computeIfAbsent(
+                    run.producerId,
+                    id ->
+                        TransactionCoordinatorLog.read(
+                            given.replica().view(), logDirs, asked -> asked == id))
+                .outcomeOf(
+                    run.producerId,
+                    run.epoch,
+                    run.firstTimestampMs,
+                    run.lastTimestampMs,
+                    partition));
   }
 
   private Optional<Proof> byOperator(TransactionRun run) {

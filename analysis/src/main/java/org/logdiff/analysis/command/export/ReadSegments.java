@@ -105,10 +105,9 @@ public final class ReadSegments {
         && (last.sizeBytes() == 0
             || new BatchLocator()
                 .holding(stored, stored.logEndOffset() - 1)
-                .filter(
-                    batch ->
-                        batch.segment().equals(last)
-                            && batch.position() + batch.header().sizeBytes() == last.sizeBytes())
+                .filter(batch ->
+                    batch.segment().equals(last)
+                        && batch.position() + batch.header().sizeBytes() == last.sizeBytes())
                 .isPresent());
   }
 
@@ -182,9 +181,8 @@ public final class ReadSegments {
 
   public OptionalLong lastDeletedOffset() {
     return account.entries().stream()
-        .filter(
-            entry ->
-                (isRead(entry) && entry.reason() != Reason.IN_LOG) || isRestoredFromOther(entry))
+        .filter(entry ->
+            (isRead(entry) && entry.reason() != Reason.IN_LOG) || isRestoredFromOther(entry))
         .mapToLong(entry -> entry.offsets().last())
         .max();
   }
@@ -227,10 +225,9 @@ public final class ReadSegments {
     long first = segments.get(0).baseOffset();
     return leftOut().stream()
         .filter(entry -> entry.offsets().first() < first)
-        .anyMatch(
-            entry ->
-                entry.location() == Location.TIERED_STORAGE
-                    || entry.reason() == Reason.PERHAPS_MISSING);
+        .anyMatch(entry ->
+            entry.location() == Location.TIERED_STORAGE
+                || entry.reason() == Reason.PERHAPS_MISSING);
   }
 
   /** The entries that are neither read nor holes, without mere copies of other entries. */
@@ -277,9 +274,8 @@ public final class ReadSegments {
         partition,
         stored.directory(),
         account.claim().stream()
-            .flatMap(
-                claim ->
-                    OffsetRanges.of(List.of(claim)).within(asked.first(), asked.last(), 1).stream())
+            .flatMap(claim ->
+                OffsetRanges.of(List.of(claim)).within(asked.first(), asked.last(), 1).stream())
             .findFirst(),
         start < readToOffset ? List.of(new OffsetRange(start, readToOffset - 1)) : List.of(),
         absent,

@@ -136,13 +136,12 @@ final class ReplacedValues implements AutoCloseable {
   }
 
   private void noteEarlier(RecordCursor record, Found found) {
-    committed.forEach(
-        (given, latest) -> {
-          long earlier = latest.offsetOf(record);
-          if (earlier != LatestRecords.NONE) {
-            found.offsets.computeIfAbsent(given, none -> LongStream.builder()).accept(earlier);
-          }
-        });
+    committed.forEach((given, latest) -> {
+      long earlier = latest.offsetOf(record);
+      if (earlier != LatestRecords.NONE) {
+        found.offsets.computeIfAbsent(given, none -> LongStream.builder()).accept(earlier);
+      }
+    });
   }
 
   private LogOutcome outcomeOf(ChosenRecords at) throws IOException {
@@ -161,17 +160,16 @@ final class ReplacedValues implements AutoCloseable {
     transactions
         .getOrDefault(transaction, new Found())
         .offsets
-        .forEach(
-            (given, found) -> {
-              long[] offsets = found.add(ChosenRecords.NONE).build().sorted().toArray();
-              replaced.add(
-                  new ChosenRecords(
-                      given,
-                      offset -> ceiling(offsets, offset),
-                      batch ->
-                          batch.header.producerId() != transaction.producerId()
-                              || batch.lastOffset() < transaction.firstOffset()));
-            });
+        .forEach((given, found) -> {
+          long[] offsets = found.add(ChosenRecords.NONE).build().sorted().toArray();
+          replaced.add(
+              new ChosenRecords(
+                  given,
+                  offset -> ceiling(offsets, offset),
+                  batch ->
+                      batch.header.producerId() != transaction.producerId()
+                          || batch.lastOffset() < transaction.firstOffset()));
+        });
     return replaced;
   }
 

@@ -80,10 +80,9 @@ final class ReplicasToSave {
       LogDir logDir = LogDir.readQuietly(listing);
       return listing.partitions().stream()
           .filter(name -> name.state() == PartitionDirectoryName.State.CURRENT)
-          .map(
-              name ->
-                  new ReplicaSource(
-                      path.toString(), logDir, path.resolve(name.name()), name.partition()))
+          .map(name ->
+              new ReplicaSource(
+                  path.toString(), logDir, path.resolve(name.name()), name.partition()))
           .toList();
     }
     TopicPartition partition =

@@ -61,9 +61,8 @@ public final class TailSave {
     TailSave save = new TailSave(view, folder);
     Map<TopicPartition, List<FoundReplica>> found = ReplicasToSave.in(view, logDirs, save.report);
     found.keySet().removeIf(ReplicasToSave::isMetadataLog);
-    found.forEach(
-        (partition, copies) ->
-            save.saveAll(copies, lowerOffsets.getOrDefault(partition, Long.MAX_VALUE)));
+    found.forEach((partition, copies) ->
+        save.saveAll(copies, lowerOffsets.getOrDefault(partition, Long.MAX_VALUE)));
     lowerOffsets.keySet().stream()
         .filter(partition -> !found.containsKey(partition))
         .sorted()

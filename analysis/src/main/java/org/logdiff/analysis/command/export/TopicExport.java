@@ -143,10 +143,9 @@ public final class TopicExport {
       }
       best.given().segments().consider(others.stream().map(GivenReplica::segments).toList());
       Optional<Export> export = Export.of(request, best.given(), best.notes(), progress, failures);
-      export.ifPresent(
-          each ->
-              each.knowAlternatives(
-                  others.stream().map(other -> other.replica().directory()).toList()));
+      export.ifPresent(each ->
+          each.knowAlternatives(
+              others.stream().map(other -> other.replica().directory()).toList()));
       return export;
     } finally {
       opened.remove(best);
@@ -189,13 +188,12 @@ public final class TopicExport {
         .firstAfter(epoch)
         .map(LeaderEpochs.Entry::startOffset)
         .filter(from -> best.logStartOffset() < from && from < committed)
-        .map(
-            from ->
-                new NotExamined(
-                    null,
-                    "offsets %d to %d of %s".formatted(from, committed - 1, other.directory()),
-                    "they were committed under an earlier leader, and the exported replica has other records there or none. To export them, give only that directory",
-                    true));
+        .map(from ->
+            new NotExamined(
+                null,
+                "offsets %d to %d of %s".formatted(from, committed - 1, other.directory()),
+                "they were committed under an earlier leader, and the exported replica has other records there or none. To export them, give only that directory",
+                true));
   }
 
   private record Opened(GivenReplica given, List<NotExamined> notes) {}

@@ -140,9 +140,8 @@ final class TopicReplicas {
     held.values().stream()
         .flatMap(List::stream)
         .filter(source -> !source.logDir().isOnlyWitness(source.partition()))
-        .forEach(
-            source ->
-                add(FoundReplica.inUse(source, ofBroker.getOrDefault(source.name(), List.of()))));
+        .forEach(source ->
+            add(FoundReplica.inUse(source, ofBroker.getOrDefault(source.name(), List.of()))));
     for (Path logDir : resolver.logDirs().keySet()) {
       addSetAsideIn(logDir);
     }
@@ -259,30 +258,24 @@ final class TopicReplicas {
     int count =
         history
             .map(known -> known.partitions().size())
-            .orElseGet(
-                () ->
-                    (int)
-                        cluster.config().describedPartitions().stream()
-                            .filter(each -> each.topic().equals(topic))
-                            .count());
+            .orElseGet(() ->
+                (int)
+                    cluster.config().describedPartitions().stream()
+                        .filter(each -> each.topic().equals(topic))
+                        .count());
     IntStream.range(0, Math.max(count, highest + 1))
         .mapToObj(number -> new TopicPartition(topic, number))
         .filter(partition -> !byPartition.containsKey(partition))
-        .forEach(
-            partition ->
-                absent.add(
-                    new TopicExport.AbsentPartition(
-                        partition,
-                        history
-                            .map(known -> known.partitions().get(partition.partition()))
-                            .map(known -> known.last().replicas())
-                            .or(
-                                () ->
-                                    cluster
-                                        .config()
-                                        .described(partition)
-                                        .map(known -> known.replicas()))
-                            .orElse(List.of()))));
+        .forEach(partition ->
+            absent.add(
+                new TopicExport.AbsentPartition(
+                    partition,
+                    history
+                        .map(known -> known.partitions().get(partition.partition()))
+                        .map(known -> known.last().replicas())
+                        .or(() ->
+                            cluster.config().described(partition).map(known -> known.replicas()))
+                        .orElse(List.of()))));
     if (count == 0) {
       notes.add(
           new NotExamined(

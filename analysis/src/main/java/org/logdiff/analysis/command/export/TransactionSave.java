@@ -74,18 +74,17 @@ public final class TransactionSave {
             .toList();
     ClusterEvidence cluster = new ClusterEvidence(view, logDirs, topics::contains, config);
     SavedTransaction.byPartition(all)
-        .forEach(
-            (partition, transactions) -> {
-              try {
-                save(partition, transactions, cluster, fetch(fetcher, partition, transactions));
-              } catch (IOException e) {
-                report.omit(
-                    partition
-                        + " is not saved: "
-                        + Unreadable.why(e)
-                        + ". Run this command again with the log dir of a broker that has the partition.");
-              }
-            });
+        .forEach((partition, transactions) -> {
+          try {
+            save(partition, transactions, cluster, fetch(fetcher, partition, transactions));
+          } catch (IOException e) {
+            report.omit(
+                partition
+                    + " is not saved: "
+                    + Unreadable.why(e)
+                    + ". Run this command again with the log dir of a broker that has the partition.");
+          }
+        });
     return report;
   }
 
@@ -108,10 +107,9 @@ public final class TransactionSave {
         found.values().stream()
             .flatMap(List::stream)
             .map(FoundReplica::source)
-            .filter(
-                source ->
-                    !ReplicasToSave.isMetadataLog(source.partition())
-                        && !source.partition().topic().equals("__transaction_state"))
+            .filter(source ->
+                !ReplicasToSave.isMetadataLog(source.partition())
+                    && !source.partition().topic().equals("__transaction_state"))
             .toList();
     OpenOfProducers search = new OpenOfProducers(producers);
     List<SavedTransaction> open = new ArrayList<>();
@@ -160,11 +158,10 @@ public final class TransactionSave {
       if (mayBeCompacted) {
         replaced
             .search(replicas)
-            .forEach(
-                range ->
-                    report.remark(
-                        damaged(partition, range)
-                            + ", so a value that they hold is not among the replaced ones."));
+            .forEach(range ->
+                report.remark(
+                    damaged(partition, range)
+                        + ", so a value that they hold is not among the replaced ones."));
         for (SavedTransaction each : transactions) {
           write(each, ".replaced.jsonl", replaced.of(each), at -> {});
         }
@@ -185,24 +182,20 @@ public final class TransactionSave {
         GivenReplica.open(
             copy, cluster, ReadSegments.Deleted.EXPIRED, progress, new ArrayList<>(), failures);
     if (given.isEmpty() && mayHaveRecords(copy.source().directory())) {
-      failures.forEach(
-          why ->
-              report.omit("Nothing is saved from " + copy.source().directory() + ": " + why + "."));
+      failures.forEach(why ->
+          report.omit("Nothing is saved from " + copy.source().directory() + ": " + why + "."));
     }
     given
         .flatMap(each -> each.replica().fetched())
-        .filter(
-            each ->
-                each.logEndOffsetAtStart() != null
-                    && each.logEndOffsetAtStart() > each.highWatermark())
-        .ifPresent(
-            each ->
-                report.remark(
-                    "Brokers do not serve "
-                        + copy.source().partition()
-                        + " from its high watermark, offset "
-                        + each.highWatermark()
-                        + ", on. To save those unacknowledged records too, give the leader's log dir."));
+        .filter(each ->
+            each.logEndOffsetAtStart() != null && each.logEndOffsetAtStart() > each.highWatermark())
+        .ifPresent(each ->
+            report.remark(
+                "Brokers do not serve "
+                    + copy.source().partition()
+                    + " from its high watermark, offset "
+                    + each.highWatermark()
+                    + ", on. To save those unacknowledged records too, give the leader's log dir."));
     return given;
   }
 
@@ -222,11 +215,10 @@ public final class TransactionSave {
         replicas.stream().map(given -> recordsOf(transaction, given)).toList();
     long written = write(transaction, ".jsonl", records, listener);
     List<OffsetRange> unreadable = ChosenRecords.unreadableOnAll(records);
-    unreadable.forEach(
-        range ->
-            report.omit(
-                damaged(partition, range)
-                    + ". Give another replica, or copy the partition directory."));
+    unreadable.forEach(range ->
+        report.omit(
+            damaged(partition, range)
+                + ". Give another replica, or copy the partition directory."));
     long start =
         replicas.stream()
             .mapToLong(each -> each.replica().segments().get(0).baseOffset())

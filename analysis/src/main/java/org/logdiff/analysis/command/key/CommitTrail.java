@@ -92,12 +92,11 @@ public final class CommitTrail {
     return Stream.concat(
             breaks.stream(),
             Stream.of(widest, slowest)
-                .filter(
-                    step ->
-                        step != null
-                            && (step.offsets() > nextWidestOffsets || step.pauseMs() >= PAUSE_MS)
-                            && step.from().offset() < logStartOffset
-                            && logStartOffset <= step.to().offset()))
+                .filter(step ->
+                    step != null
+                        && (step.offsets() > nextWidestOffsets || step.pauseMs() >= PAUSE_MS)
+                        && step.from().offset() < logStartOffset
+                        && logStartOffset <= step.to().offset()))
         .distinct()
         .sorted(Comparator.comparingLong(step -> -step.to().commitTimestampMs()))
         .toList();

@@ -76,10 +76,9 @@ final class DeletionJudge {
       return Optional.of(ofValue(topic, withValue, all));
     }
     return all.stream()
-        .flatMap(
-            each ->
-                withoutValue(each).stream()
-                    .map(cause -> new KeyAnswer(topic, cause, each, Optional.empty(), all)))
+        .flatMap(each ->
+            withoutValue(each).stream()
+                .map(cause -> new KeyAnswer(topic, cause, each, Optional.empty(), all)))
         .min(Comparator.comparing(KeyAnswer::cause));
   }
 
@@ -98,9 +97,8 @@ final class DeletionJudge {
         deletedLater.stream()
             .filter(each -> !each.hasDeletedOwnValue())
             .max(DeletionJudge::order)
-            .filter(
-                each ->
-                    undone.isEmpty() || undone.get().timestampMs() < latest(each).timestampMs());
+            .filter(each ->
+                undone.isEmpty() || undone.get().timestampMs() < latest(each).timestampMs());
     KeyCause cause;
     if (misdirected.isPresent()) {
       cause =

@@ -103,10 +103,9 @@ public record GroupOffset(
     return metadataEndMs >= replacedMs
             && deletedMs < replacedMs - MARGIN_MS
             && created
-                .filter(
-                    at ->
-                        at.timestampMs() < committedMs
-                            || (at.isSnapshot() && at.timestampMs() < replacedMs - MARGIN_MS))
+                .filter(at ->
+                    at.timestampMs() < committedMs
+                        || (at.isSnapshot() && at.timestampMs() < replacedMs - MARGIN_MS))
                 .isPresent()
         ? Origin.THIS_TOPIC
         : Origin.UNKNOWN;

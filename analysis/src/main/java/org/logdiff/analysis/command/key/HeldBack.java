@@ -30,16 +30,14 @@ public record HeldBack(Write write, long highWatermark, Optional<ShortIsr> short
     Optional<ShortIsr> reason =
         shortIsr
             .filter(isr -> isr.minIsr() != null)
-            .filter(
-                isr ->
-                    // Too few replicas can have the record, or the leader itself shows its high
-                    // watermark.
-                    isr.isr().size() + isr.awaited().size() - lacking < isr.minIsr()
-                        || (holders.size() < isr.minIsr()
-                            && holders.stream()
-                                .anyMatch(
-                                    each ->
-                                        each.nodeId().filter(isr.isr()::contains).isPresent())));
+            .filter(isr ->
+                // Too few replicas can have the record, or the leader itself shows its high
+                // watermark.
+                isr.isr().size() + isr.awaited().size() - lacking < isr.minIsr()
+                    || (holders.size() < isr.minIsr()
+                        && holders.stream()
+                            .anyMatch(
+                                each -> each.nodeId().filter(isr.isr()::contains).isPresent())));
     return reason.isPresent() || lacking > 0
         ? Optional.of(new HeldBack(write, highWatermark, reason))
         : Optional.empty();

@@ -65,11 +65,8 @@ public record KeyAnswer(
             other.partition().partition(),
             tombstone.timestampMs())
         .stream()
-        .filter(
-            fit ->
-                fit.isByAddedPartitions()
-                    ? hasMoved || fit.addedAtMs().isPresent()
-                    : !isOneProducer)
+        .filter(fit ->
+            fit.isByAddedPartitions() ? hasMoved || fit.addedAtMs().isPresent() : !isOneProducer)
         .toList();
   }
 
@@ -123,12 +120,10 @@ public record KeyAnswer(
     return !stored
         .value()
         .map(value -> topic.counts().choicesOfValue(key, partition, value.timestampMs()))
-        .orElseGet(
-            () ->
-                topic
-                    .counts()
-                    .choicesOfTombstone(
-                        key, partition, stored.tombstone().orElseThrow().timestampMs()))
+        .orElseGet(() ->
+            topic
+                .counts()
+                .choicesOfTombstone(key, partition, stored.tombstone().orElseThrow().timestampMs()))
         .isEmpty();
   }
 }

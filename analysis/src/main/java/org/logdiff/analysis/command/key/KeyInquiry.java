@@ -82,18 +82,17 @@ public final class KeyInquiry {
       meanings.add(key.meaning());
     }
     replicas(brokers, isWanted)
-        .forEach(
-            (partition, sources) -> {
-              TopicSearch search = searches.get(partition.topic());
-              if (topicsWithKey.contains(partition.topic()) || search.mayBeCompacted()) {
-                search.search(
-                    partition,
-                    sources,
-                    aliases,
-                    key -> everyKey.accept(partition, key),
-                    witnesses.clusterOf(partition, null, sources));
-              }
-            });
+        .forEach((partition, sources) -> {
+          TopicSearch search = searches.get(partition.topic());
+          if (topicsWithKey.contains(partition.topic()) || search.mayBeCompacted()) {
+            search.search(
+                partition,
+                sources,
+                aliases,
+                key -> everyKey.accept(partition, key),
+                witnesses.clusterOf(partition, null, sources));
+          }
+        });
   }
 
   /** Finds the values that misdirected tombstones have left behind in whole topics. */
@@ -107,26 +106,19 @@ public final class KeyInquiry {
     meanings = null;
     Map<String, Map<TopicPartition, List<ReplicaSource>>> topics = new LinkedHashMap<>();
     replicas(brokers, isWanted)
-        .forEach(
-            (partition, sources) ->
-                topics
-                    .computeIfAbsent(partition.topic(), any -> new TreeMap<>())
-                    .put(partition, sources));
-    topics.forEach(
-        (topic, partitions) -> {
-          TopicSearch search = searches.get(topic);
-          Set<Bytes> found =
-              new MisdirectedAliases(topic, reader, mostTombstones)
-                  .find(search, partitions.values().stream().flatMap(List::stream).toList());
-          partitions.forEach(
-              (partition, sources) ->
-                  search.search(
-                      partition,
-                      sources,
-                      found,
-                      key -> {},
-                      witnesses.clusterOf(partition, null, sources)));
-        });
+        .forEach((partition, sources) ->
+            topics
+                .computeIfAbsent(partition.topic(), any -> new TreeMap<>())
+                .put(partition, sources));
+    topics.forEach((topic, partitions) -> {
+      TopicSearch search = searches.get(topic);
+      Set<Bytes> found =
+          new MisdirectedAliases(topic, reader, mostTombstones)
+              .find(search, partitions.values().stream().flatMap(List::stream).toList());
+      partitions.forEach((partition, sources) ->
+          search.search(
+              partition, sources, found, key -> {}, witnesses.clusterOf(partition, null, sources)));
+    });
   }
 
   /** Shows the key of every record that {@link #follow} reads to a listener. */
@@ -192,17 +184,15 @@ public final class KeyInquiry {
                 .map(trail -> trail.last().orElseThrow().topic())
                 .collect(Collectors.toSet()));
     Map<StoredKey, GroupOffset> offsets = new HashMap<>();
-    trails.forEach(
-        (key, trail) -> {
-          TopicPartition partition =
-              trail
-                  .last()
-                  .map(last -> new TopicPartition(last.topic(), last.partition()))
-                  .orElseThrow();
-          offsets.put(
-              key,
-              GroupOffset.of(partition, trail, metadata, held.getOrDefault(partition, List.of())));
-        });
+    trails.forEach((key, trail) -> {
+      TopicPartition partition =
+          trail
+              .last()
+              .map(last -> new TopicPartition(last.topic(), last.partition()))
+              .orElseThrow();
+      offsets.put(
+          key, GroupOffset.of(partition, trail, metadata, held.getOrDefault(partition, List.of())));
+    });
     return offsets;
   }
 

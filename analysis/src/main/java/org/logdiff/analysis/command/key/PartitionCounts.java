@@ -97,10 +97,9 @@ public final class PartitionCounts {
   /** Those whose partitions were there at a time, if the timestamp is that of the write. */
   private List<Choice> existingAt(List<Choice> choices, long timestampMs) {
     return choices.stream()
-        .filter(
-            choice ->
-                choice.partitions() == 1
-                    || raisedAtMs(choice.partitions() - 1).orElse(timestampMs) <= timestampMs)
+        .filter(choice ->
+            choice.partitions() == 1
+                || raisedAtMs(choice.partitions() - 1).orElse(timestampMs) <= timestampMs)
         .toList();
   }
 

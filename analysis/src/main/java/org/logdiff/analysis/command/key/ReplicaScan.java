@@ -103,13 +103,12 @@ final class ReplicaScan implements BatchWalk.Visitor {
       markers
           .of(batch)
           .filter(marker -> marker.type().isEndTransaction())
-          .ifPresent(
-              marker -> {
-                inherited.end(batch.producerId(), batch.baseOffset());
-                end(
-                    open.remove(batch.producerId()),
-                    marker.type().commitsTransaction() ? Outcome.COMMITTED : Outcome.ABORTED);
-              });
+          .ifPresent(marker -> {
+            inherited.end(batch.producerId(), batch.baseOffset());
+            end(
+                open.remove(batch.producerId()),
+                marker.type().commitsTransaction() ? Outcome.COMMITTED : Outcome.ABORTED);
+          });
     } else if (batch.isTransactional()) {
       open.computeIfAbsent(
           batch.producerId(), id -> new Transaction(batch.baseOffset(), new ArrayList<>()));

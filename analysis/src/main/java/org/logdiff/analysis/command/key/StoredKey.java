@@ -66,9 +66,8 @@ public record StoredKey(
     Map<String, KeyTrace> traces = new LinkedHashMap<>();
     scans.stream()
         .filter(scan -> !isOnlyBehind(scan.replica, longest.replica, latestOffset))
-        .forEach(
-            scan ->
-                traces.put(scan.replica.name(), scan.trace(key.bytes()).orElse(new KeyTrace(key))));
+        .forEach(scan ->
+            traces.put(scan.replica.name(), scan.trace(key.bytes()).orElse(new KeyTrace(key))));
     Map<String, Optional<Write>> servedBy = new LinkedHashMap<>();
     traces.forEach((name, trace) -> servedBy.put(name, Optional.ofNullable(trace.served())));
     Write value = last(traces, KeyTrace::served);
@@ -100,25 +99,21 @@ public record StoredKey(
             .toList(),
         latest == null || latest.offset() < longest.lastStableOffset,
         scans.stream()
-            .filter(
-                scan ->
-                    latest != null
-                        && scan.lastStableOffset <= latest.offset()
-                        && latest.offset() < scan.replica.logEndOffset())
-            .map(
-                scan ->
-                    new Stop(
-                        scan.replica.name(),
-                        scan.lastStableOffset,
-                        scan.replica.logEndOffset() < longest.replica.logEndOffset()
-                            && latest.offset() < longest.lastStableOffset))
+            .filter(scan ->
+                latest != null
+                    && scan.lastStableOffset <= latest.offset()
+                    && latest.offset() < scan.replica.logEndOffset())
+            .map(scan ->
+                new Stop(
+                    scan.replica.name(),
+                    scan.lastStableOffset,
+                    scan.replica.logEndOffset() < longest.replica.logEndOffset()
+                        && latest.offset() < longest.lastStableOffset))
             .toList(),
         traces.values().stream().mapToLong(trace -> trace.earliestMs).min().orElseThrow(),
         Optional.ofNullable(latest)
-            .flatMap(
-                write ->
-                    HeldBack.of(
-                        write, scans.stream().map(scan -> scan.replica).toList(), shortIsr)));
+            .flatMap(write ->
+                HeldBack.of(write, scans.stream().map(scan -> scan.replica).toList(), shortIsr)));
   }
 
   /** A replica with a later leader epoch never fetches the record: the longer log has diverged. */

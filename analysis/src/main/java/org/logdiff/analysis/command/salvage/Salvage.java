@@ -276,20 +276,18 @@ public final class Salvage {
     given
         .objection()
         .or(() -> differences.values().stream().findFirst())
-        .or(
-            () ->
-                given
-                    .compared()
-                    .filter(ComparedReplica::lacksMarkerLikeAllOthers)
-                    .map(any -> "all replicas lack a transaction's marker"))
-        .ifPresent(
-            why ->
-                notes.add(
-                    new NotExamined(
-                        null,
-                        "whether this replica has the right records",
-                        why + ", which salvage does not repair; follow the plan of that comparison",
-                        true)));
+        .or(() ->
+            given
+                .compared()
+                .filter(ComparedReplica::lacksMarkerLikeAllOthers)
+                .map(any -> "all replicas lack a transaction's marker"))
+        .ifPresent(why ->
+            notes.add(
+                new NotExamined(
+                    null,
+                    "whether this replica has the right records",
+                    why + ", which salvage does not repair; follow the plan of that comparison",
+                    true)));
   }
 
   /** Whether it is only as right as the one replica that has filled it. */
@@ -317,10 +315,8 @@ public final class Salvage {
     List<String> refusals = new ArrayList<>(unread().withoutIndexes().failures());
     if (given.replica().sizeBytes() == 0 && !draft.isFilled) {
       given.segments().leftOut().stream()
-          .filter(
-              entry ->
-                  !entry.segments().isEmpty()
-                      || !entry.directory().equals(given.replica().directory()))
+          .filter(entry ->
+              !entry.segments().isEmpty() || !entry.directory().equals(given.replica().directory()))
           .findFirst()
           .ifPresent(entry -> refusals.add(onlyElsewhere(entry)));
     }
@@ -361,12 +357,11 @@ public final class Salvage {
   private List<Entry> omissions() {
     return given.segments().leftOut().stream()
         .filter(entry -> entry.location() != Location.LIVE_SEGMENTS) // they are copied all the same
-        .map(
-            entry ->
-                entry.location() == Location.TIERED_STORAGE || entry.reason() == Reason.NOT_FETCHED
-                    ? entry.judged(
-                        destination.isNewTopic() ? Reason.Status.IN_DOUBT : Reason.Status.SERVED)
-                    : entry)
+        .map(entry ->
+            entry.location() == Location.TIERED_STORAGE || entry.reason() == Reason.NOT_FETCHED
+                ? entry.judged(
+                    destination.isNewTopic() ? Reason.Status.IN_DOUBT : Reason.Status.SERVED)
+                : entry)
         .toList();
   }
 
@@ -517,19 +512,17 @@ public final class Salvage {
         .flatMap(own -> own.conflict(true))
         .map(Finding::summary)
         .filter(any -> !destination.isNewTopic() && !given.isSetAside())
-        .ifPresent(
-            conflict ->
-                objections.add(
-                    "The replicas hold different records at the same offsets: " + conflict + "."));
+        .ifPresent(conflict ->
+            objections.add(
+                "The replicas hold different records at the same offsets: " + conflict + "."));
     witnesses.stream()
         .filter(other -> isForAll && !restoresDeleted && isIntact(other, draft))
         .findFirst()
-        .ifPresent(
-            other ->
-                objections.add(
-                    "The new directory would have to replace every replica, although the replica of "
-                        + other.name()
-                        + " is intact. A rebuild of the damaged replica needs no downtime."));
+        .ifPresent(other ->
+            objections.add(
+                "The new directory would have to replace every replica, although the replica of "
+                    + other.name()
+                    + " is intact. A rebuild of the damaged replica needs no downtime."));
     for (OtherReplica other : others) {
       Optional<Long> extra = extraOffset(draft, other);
       if (isForAll) {
@@ -565,10 +558,8 @@ public final class Salvage {
             || (restoresDeleted && !given.config().value(ConfigKey.RETENTION_MS).isKnown()),
         omissions().stream()
             .filter(omission -> !omission.isIntended())
-            .filter(
-                entry ->
-                    entry.location() == Location.DELETED_SEGMENTS
-                        && entry.reason() != Reason.TRUNCATED)
+            .filter(entry ->
+                entry.location() == Location.DELETED_SEGMENTS && entry.reason() != Reason.TRUNCATED)
             .map(Entry::offsets)
             .findFirst(),
         exportArguments(),

@@ -55,9 +55,8 @@ final class AssignedLogs {
   SortedSet<TopicPartition> partitions() {
     SortedSet<TopicPartition> all = new TreeSet<>(given.describedPartitions());
     all.addAll(metadata.assignedTo(node));
-    all.removeIf(
-        partition ->
-            elections.roles(partition).filter(roles -> roles.replicas().contains(node)).isEmpty());
+    all.removeIf(partition ->
+        elections.roles(partition).filter(roles -> roles.replicas().contains(node)).isEmpty());
     return all;
   }
 
@@ -97,11 +96,10 @@ final class AssignedLogs {
   private Optional<KafkaUuid> absentLogDir(TopicPartition partition) {
     return ShortLogs.state(metadata, partition)
         .flatMap(last -> last.directoryOf(node))
-        .filter(
-            id ->
-                own.paths().stream()
-                    .flatMap(path -> own.meta(path).flatMap(MetaProperties::directoryId).stream())
-                    .noneMatch(id::equals));
+        .filter(id ->
+            own.paths().stream()
+                .flatMap(path -> own.meta(path).flatMap(MetaProperties::directoryId).stream())
+                .noneMatch(id::equals));
   }
 
   /**

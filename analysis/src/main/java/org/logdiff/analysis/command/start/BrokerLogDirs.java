@@ -113,10 +113,9 @@ final class BrokerLogDirs {
   /** The log dir that has {@code __cluster_metadata-0}. */
   Optional<LogDirectory> withMetadata() {
     return listings.stream()
-        .filter(
-            listing ->
-                directories(PartitionStart.METADATA)
-                    .contains(listing.path().resolve(PartitionStart.METADATA.toString())))
+        .filter(listing ->
+            directories(PartitionStart.METADATA)
+                .contains(listing.path().resolve(PartitionStart.METADATA.toString())))
         .findFirst();
   }
 
@@ -148,13 +147,12 @@ final class BrokerLogDirs {
         .filter(
             listing -> listing.brokerFiles().stream().noneMatch(entry -> entry.name().equals(file)))
         .findFirst()
-        .map(
-            listing ->
-                new NotExamined(
-                    name,
-                    "whether its logs have lost committed records",
-                    "there is no " + file + " in " + Shown.path(listing.path()),
-                    false));
+        .map(listing ->
+            new NotExamined(
+                name,
+                "whether its logs have lost committed records",
+                "there is no " + file + " in " + Shown.path(listing.path()),
+                false));
   }
 
   /** 0 if none is stored. */

@@ -127,11 +127,10 @@ final class BrokerStart {
     boolean wasShutdownClean(int nodeId) {
       return nodes.stream()
           .filter(each -> each.nodeId().equals(Optional.of(nodeId)))
-          .allMatch(
-              each ->
-                  each.wasClean()
-                      || (!starting.contains(nodeId)
-                          && copies.of(nodeId).reason() == BrokerCopy.Reason.FETCHED));
+          .allMatch(each ->
+              each.wasClean()
+                  || (!starting.contains(nodeId)
+                      && copies.of(nodeId).reason() == BrokerCopy.Reason.FETCHED));
     }
   }
 
@@ -240,15 +239,13 @@ final class BrokerStart {
     Stream.of(
             witnesses
                 .laterEpochs(node)
-                .filter(
-                    any ->
-                        hazards.stream()
-                            .noneMatch(each -> each.invariant() == Invariant.LEADER_EPOCHS)),
-            witnesses.unknownTopics(
-                other ->
-                    other == node
-                        ? isOnZooKeeper && !request.startsInKRaftMode(nodeId())
-                        : !own.hasData()))
+                .filter(any ->
+                    hazards.stream()
+                        .noneMatch(each -> each.invariant() == Invariant.LEADER_EPOCHS)),
+            witnesses.unknownTopics(other ->
+                other == node
+                    ? isOnZooKeeper && !request.startsInKRaftMode(nodeId())
+                    : !own.hasData()))
         .flatMap(Optional::stream)
         .forEach(each -> tell(each.hazard(), StartFindings.LOG_DIR));
   }
@@ -322,10 +319,9 @@ final class BrokerStart {
         && accounts.values().stream()
             .flatMap(accounted -> accounted.balance().stream())
             .filter(balance -> balance.directory().endsWith(partition))
-            .anyMatch(
-                balance ->
-                    !balance.dropouts().isEmpty()
-                        && balance.dropouts().stream().allMatch(Entry::isIntended));
+            .anyMatch(balance ->
+                !balance.dropouts().isEmpty()
+                    && balance.dropouts().stream().allMatch(Entry::isIntended));
   }
 
   /**
@@ -342,10 +338,9 @@ final class BrokerStart {
       // A log that is known to have lost its end needs no second witness.
       Optional.ofNullable(checked.get(log.directory()))
           .flatMap(CheckedLog::contradiction)
-          .filter(
-              any ->
-                  findings.getOrDefault(log.partition().toString(), List.of()).stream()
-                      .allMatch(each -> each.kind() == FindingKind.FILES_DISAGREE))
+          .filter(any ->
+              findings.getOrDefault(log.partition().toString(), List.of()).stream()
+                  .allMatch(each -> each.kind() == FindingKind.FILES_DISAGREE))
           .ifPresent(each -> tell(each.hazard(), log.partition().toString()));
       served.add(
           new ServedDamage(
@@ -359,32 +354,27 @@ final class BrokerStart {
     for (AccountedLog accounted : accounts.values()) {
       accounted
           .balance()
-          .map(
-              balance ->
-                  compared.verified(balance.with(entry -> asFollower(balance, entry)), nodeId()))
+          .map(balance ->
+              compared.verified(balance.with(entry -> asFollower(balance, entry)), nodeId()))
           .ifPresent(balances::add);
     }
     if (!running.isOutdated()) {
       balances.forEach(this::requireFindings);
     }
-    checked.forEach(
-        (directory, log) ->
-            log.findings().stream()
-                .filter(finding -> finding.kind() == FindingKind.UNREACHABLE_LOG_END)
-                .forEach(
-                    finding ->
-                        add(
-                            directory.getFileName().toString(),
-                            finding.withSummary(
-                                Shown.fileName(directory) + ": " + finding.summary()))));
+    checked.forEach((directory, log) ->
+        log.findings().stream()
+            .filter(finding -> finding.kind() == FindingKind.UNREACHABLE_LOG_END)
+            .forEach(finding ->
+                add(
+                    directory.getFileName().toString(),
+                    finding.withSummary(Shown.fileName(directory) + ": " + finding.summary()))));
     List<Finding> all = new ArrayList<>(compared.asFollower(nodeId()));
     all.addAll(served.join(findings, this::brokerOf));
     List<StartReport.StartedLogDir> started =
         logDirs.stream()
-            .map(
-                logDir ->
-                    new StartReport.StartedLogDir(
-                        logDir.path(), logDir.wasClean(), goesOffline(logDir)))
+            .map(logDir ->
+                new StartReport.StartedLogDir(
+                    logDir.path(), logDir.wasClean(), goesOffline(logDir)))
             .toList();
     return new StartReport.StartedBroker(
         name,
@@ -419,12 +409,11 @@ final class BrokerStart {
       balance.absent().stream()
           .filter(entry -> entry.status().isOpen())
           .limit(1)
-          .forEach(
-              entry ->
-                  tell(
-                      new Hazard(
-                          Hazard.Cause.NOT_LOADED, entry.directory(), entry.offsets(), entry.why()),
-                      partition));
+          .forEach(entry ->
+              tell(
+                  new Hazard(
+                      Hazard.Cause.NOT_LOADED, entry.directory(), entry.offsets(), entry.why()),
+                  partition));
     }
   }
 
@@ -442,9 +431,8 @@ final class BrokerStart {
     for (LogDirStart logDir : logDirs) {
       List<LoadedLog> here =
           logs.stream()
-              .filter(
-                  log ->
-                      log.directory().equals(logDir.path().resolve(log.directory().getFileName())))
+              .filter(log ->
+                  log.directory().equals(logDir.path().resolve(log.directory().getFileName())))
               .toList();
       Iterator<AccountedLog> results =
           WorkThreads.map(
@@ -607,10 +595,9 @@ final class BrokerStart {
 
   private boolean goesOffline(LogDirStart logDir) {
     return hazards.stream()
-        .anyMatch(
-            hazard ->
-                hazard.cause().result() == Hazard.Result.LOG_DIR_OFFLINE
-                    && hazard.path().startsWith(logDir.path()));
+        .anyMatch(hazard ->
+            hazard.cause().result() == Hazard.Result.LOG_DIR_OFFLINE
+                && hazard.path().startsWith(logDir.path()));
   }
 
   private void tell(Hazard hazard, String partition) {
@@ -641,21 +628,20 @@ final class BrokerStart {
         .forEach(each -> tell(each.hazard(Hazard.Cause.SAME_DIRECTORY), partition.toString()));
     DuplicateDirectories.among(view, partition, directories)
         .filter(any -> !noteIfMoved(partition))
-        .ifPresent(
-            found ->
-                tell(
-                    new Hazard(
-                        Hazard.Cause.DUPLICATE_DIRECTORY,
-                        directories.get(0),
-                        null,
-                        "the broker has it more than once: "
-                            + found.copies()
-                            + "; "
-                            + found.whichCounts(),
-                        found.copies().stream().map(copy -> Shown.path(copy.directory())).toList(),
-                        null),
-                    partition.toString(),
-                    found::addedTo));
+        .ifPresent(found ->
+            tell(
+                new Hazard(
+                    Hazard.Cause.DUPLICATE_DIRECTORY,
+                    directories.get(0),
+                    null,
+                    "the broker has it more than once: "
+                        + found.copies()
+                        + "; "
+                        + found.whichCounts(),
+                    found.copies().stream().map(copy -> Shown.path(copy.directory())).toList(),
+                    null),
+                partition.toString(),
+                found::addedTo));
   }
 
   private boolean noteIfMoved(TopicPartition partition) {
@@ -702,17 +688,14 @@ final class BrokerStart {
     boolean mayStartUnclean =
         shortLogs.values().stream().anyMatch(BrokerStart::isOfEligibleLeader)
             && mayStartUnclean(served.keySet(), shortLogs.keySet());
-    shortLogs.forEach(
-        (partition, hazard) -> {
-          Finding finding =
-              new StartFindings(name, nodeId(), partition.toString())
-                  .of(view, hazard)
-                  .orElseThrow();
-          add(
-              partition.toString(),
-              finding.withDetail(
-                  it -> it.files.mayStartUnclean = mayStartUnclean && isOfEligibleLeader(hazard)));
-        });
+    shortLogs.forEach((partition, hazard) -> {
+      Finding finding =
+          new StartFindings(name, nodeId(), partition.toString()).of(view, hazard).orElseThrow();
+      add(
+          partition.toString(),
+          finding.withDetail(
+              it -> it.files.mayStartUnclean = mayStartUnclean && isOfEligibleLeader(hazard)));
+    });
   }
 
   /** An election needs no finding of its own if an error about this broker's log tells of it. */
@@ -786,35 +769,32 @@ final class BrokerStart {
       Map<TopicPartition, List<Hazard>> missingEnds,
       Map<TopicPartition, Hazard> shortLogs,
       ShortLogs rule) {
-    missingEnds.forEach(
-        (partition, found) -> {
-          Hazard reported = shortLogs.get(partition);
-          boolean cannotLead =
-              rule.roles(partition).filter(roles -> rule.whyItCanLead(roles).isEmpty()).isPresent();
-          if (reported != null
-              ? reported.cause().result() != Hazard.Result.RECORDS_LOST
-              : cannotLead) {
-            fetchedAgain.add(partition);
-          }
-          Hazard first = found.get(0);
-          Optional<Hazard> ofLeader =
-              found.stream()
-                  .filter(each -> each.cause() == Hazard.Cause.OLDER_THAN_METADATA)
-                  .findFirst();
-          if (ofLeader.isPresent() && fetchedAgain.contains(partition)) {
-            tell(ofLeader.get(), partition.toString());
-          } else if (reported == null) {
-            tell(
-                cannotLead
-                    ? new Hazard(
-                        Hazard.Cause.FETCHES_UP_TO_HIGH_WATERMARK,
-                        own.inUse(partition).orElse(first.path()),
-                        first.offsets(),
-                        first.seen())
-                    : first,
-                partition.toString());
-          }
-        });
+    missingEnds.forEach((partition, found) -> {
+      Hazard reported = shortLogs.get(partition);
+      boolean cannotLead =
+          rule.roles(partition).filter(roles -> rule.whyItCanLead(roles).isEmpty()).isPresent();
+      if (reported != null ? reported.cause().result() != Hazard.Result.RECORDS_LOST : cannotLead) {
+        fetchedAgain.add(partition);
+      }
+      Hazard first = found.get(0);
+      Optional<Hazard> ofLeader =
+          found.stream()
+              .filter(each -> each.cause() == Hazard.Cause.OLDER_THAN_METADATA)
+              .findFirst();
+      if (ofLeader.isPresent() && fetchedAgain.contains(partition)) {
+        tell(ofLeader.get(), partition.toString());
+      } else if (reported == null) {
+        tell(
+            cannotLead
+                ? new Hazard(
+                    Hazard.Cause.FETCHES_UP_TO_HIGH_WATERMARK,
+                    own.inUse(partition).orElse(first.path()),
+                    first.offsets(),
+                    first.seen())
+                : first,
+            partition.toString());
+      }
+    });
   }
 
   private static boolean isOfEligibleLeader(Hazard hazard) {
@@ -828,10 +808,9 @@ final class BrokerStart {
     boolean isLastEligible =
         Stream.concat(served.stream(), shortLogs.stream())
             .flatMap(partition -> state(partition).stream())
-            .anyMatch(
-                last ->
-                    Stream.concat(last.isr().stream(), last.eligibleLeaderReplicas().stream())
-                        .allMatch(other -> other == node));
+            .anyMatch(last ->
+                Stream.concat(last.isr().stream(), last.eligibleLeaderReplicas().stream())
+                    .allMatch(other -> other == node));
     if (request.beside().isEmpty()
         || isLastEligible
         || logDirs.stream().anyMatch(LogDirStart::isQuoted)) {
@@ -861,10 +840,9 @@ final class BrokerStart {
         state(future.partition()).flatMap(last -> nodeId().flatMap(last::directoryOf));
     if (assigned.isPresent()
         && logDirs.stream()
-            .anyMatch(
-                logDir ->
-                    future.directory().startsWith(logDir.path())
-                        && logDir.meta().flatMap(MetaProperties::directoryId).equals(assigned))) {
+            .anyMatch(logDir ->
+                future.directory().startsWith(logDir.path())
+                    && logDir.meta().flatMap(MetaProperties::directoryId).equals(assigned))) {
       LoadedLog promoted = future.usedAs(LoadedLog.Use.SERVED);
       logs.replaceAll(log -> current.contains(log) ? log.usedAs(LoadedLog.Use.DELETED) : log);
       logs.set(logs.indexOf(future), promoted);

@@ -40,11 +40,9 @@ record ComparedReplicas(
   private static final int PARTITIONS_NAMED = 3;
 
   List<Finding> asFollower(Optional<Integer> nodeId) {
-    return select(
-            (partition, finding) ->
-                isOfFollowing(finding)
-                    && (concerns(partition, finding, nodeId)
-                        || mayCause(partition, finding, nodeId)))
+    return select((partition, finding) ->
+            isOfFollowing(finding)
+                && (concerns(partition, finding, nodeId) || mayCause(partition, finding, nodeId)))
         .stream()
         .map(StartReport.ReplicaError::finding)
         .toList();
@@ -58,10 +56,8 @@ record ComparedReplicas(
             .background()
             .placement()
             .forecast()
-            .flatMap(
-                next ->
-                    nodeId.flatMap(
-                        node -> next.gravestOf(next.electionsAtStartOf(node, List.of()))))
+            .flatMap(next ->
+                nodeId.flatMap(node -> next.gravestOf(next.electionsAtStartOf(node, List.of()))))
             .isPresent();
   }
 
@@ -73,10 +69,9 @@ record ComparedReplicas(
 
   /** By partition, the findings that a node's replica is a copy of another partition. */
   Map<String, List<Finding>> copiesOn(Optional<Integer> nodeId) {
-    return select(
-            (partition, finding) ->
-                finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG)
-                    && concerns(partition, finding, nodeId))
+    return select((partition, finding) ->
+            finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG)
+                && concerns(partition, finding, nodeId))
         .stream()
         .collect(
             Collectors.groupingBy(
@@ -100,19 +95,17 @@ record ComparedReplicas(
 
   /** Without those of the start itself, which the replay tells. */
   List<StartReport.ReplicaError> errorsOf(Optional<Integer> nodeId) {
-    return select(
-        (partition, finding) ->
-            finding.kind().severity() == Severity.ERROR
-                && !isOfFollowing(finding)
-                && !finding.kind().isOfStart()
-                && concerns(partition, finding, nodeId));
+    return select((partition, finding) ->
+        finding.kind().severity() == Severity.ERROR
+            && !isOfFollowing(finding)
+            && !finding.kind().isOfStart()
+            && concerns(partition, finding, nodeId));
   }
 
   List<StartReport.ReplicaError> errorsBeside(List<Optional<Integer>> started) {
-    return select(
-        (partition, finding) ->
-            finding.kind().severity() == Severity.ERROR
-                && started.stream().noneMatch(nodeId -> concerns(partition, finding, nodeId)));
+    return select((partition, finding) ->
+        finding.kind().severity() == Severity.ERROR
+            && started.stream().noneMatch(nodeId -> concerns(partition, finding, nodeId)));
   }
 
   /**
@@ -153,18 +146,15 @@ record ComparedReplicas(
     List<String> open =
         partitions.stream()
             .filter(partition -> partition.verdict() == Verdict.UNDETERMINED)
-            .filter(
-                partition ->
-                    partition.findings().stream()
-                        .noneMatch(f -> f.kind().severity() == Severity.ERROR))
+            .filter(partition ->
+                partition.findings().stream().noneMatch(f -> f.kind().severity() == Severity.ERROR))
             .filter(partition -> !lacksOnlyExpired(partition, isSettled))
             .filter(partition -> !isOpenOnlyForElections(partition))
             .filter(partition -> !lacksOnlyEmptyMetadataLogs(partition))
             // The start checks the same invariants for its own broker, and makes findings of them.
-            .filter(
-                partition ->
-                    partition.notExamined().stream()
-                        .noneMatch(note -> note.has(NotExamined.Cause.FILES_DISAGREE)))
+            .filter(partition ->
+                partition.notExamined().stream()
+                    .noneMatch(note -> note.has(NotExamined.Cause.FILES_DISAGREE)))
             .map(PartitionReport::partition)
             .toList();
     return open.isEmpty()
@@ -183,12 +173,9 @@ record ComparedReplicas(
   private static boolean isOpenOnlyForElections(PartitionReport partition) {
     List<Finding> others =
         bearingOnStart(partition)
-            .filter(
-                each ->
-                    each.detail().lostEnd() == LostEnd.NONE
-                        && !each.detail()
-                            .divergence()
-                            .is(DivergenceFacts.Type.ELECTED_WITH_EMPTY_DISK))
+            .filter(each ->
+                each.detail().lostEnd() == LostEnd.NONE
+                    && !each.detail().divergence().is(DivergenceFacts.Type.ELECTED_WITH_EMPTY_DISK))
             .toList();
     return !partition.replicas().isEmpty()
         && VerdictRule.of(
@@ -227,17 +214,15 @@ record ComparedReplicas(
     return !settled.isEmpty()
         && VerdictRule.of(
                 bearingOnStart(partition)
-                    .filter(
-                        finding ->
-                            (finding.kind() != FindingKind.MISSING_SEGMENT
-                                    && !finding.isDoubted(CopyDoubt.Reason.FIRST_SEGMENTS_LEFT_OUT))
-                                || !settled.contains(finding.replica()))
+                    .filter(finding ->
+                        (finding.kind() != FindingKind.MISSING_SEGMENT
+                                && !finding.isDoubted(CopyDoubt.Reason.FIRST_SEGMENTS_LEFT_OUT))
+                            || !settled.contains(finding.replica()))
                     .toList(),
                 partition.notExamined().stream()
-                    .filter(
-                        note ->
-                            !note.has(NotExamined.Cause.ABSENT_OFFSETS)
-                                || !settled.contains(note.replica()))
+                    .filter(note ->
+                        !note.has(NotExamined.Cause.ABSENT_OFFSETS)
+                            || !settled.contains(note.replica()))
                     .toList())
             == Verdict.CONSISTENT;
   }
@@ -261,16 +246,12 @@ record ComparedReplicas(
     return finding.kind() == FindingKind.HANGING_TRANSACTION
         && partitions.stream()
             .filter(each -> each.partition().equals(partition))
-            .anyMatch(
-                each ->
-                    replicasOn(each, Optional.ofNullable(nodeId))
-                        .anyMatch(
-                            own ->
-                                each.replicas().stream()
-                                    .anyMatch(
-                                        other ->
-                                            other.lastStableOffset()
-                                                > own.replica().logEndOffset())));
+            .anyMatch(each ->
+                replicasOn(each, Optional.ofNullable(nodeId))
+                    .anyMatch(own ->
+                        each.replicas().stream()
+                            .anyMatch(
+                                other -> other.lastStableOffset() > own.replica().logEndOffset())));
   }
 
   /**

@@ -58,26 +58,21 @@ record FencingOrders(Map<List<Integer>, Election> states) {
   /** A transaction in this partition, once for each order. */
   List<MarkerSafeOrder.Open> withTransaction(List<FencingOrders> coordinators, boolean isDecided) {
     return states.keySet().stream()
-        .map(
-            order ->
-                new MarkerSafeOrder.Open(
-                    states.get(order),
-                    coordinators.stream()
-                        .flatMap(each -> each.agreeingWith(order))
-                        .distinct()
-                        .toList(),
-                    isDecided))
+        .map(order ->
+            new MarkerSafeOrder.Open(
+                states.get(order),
+                coordinators.stream().flatMap(each -> each.agreeingWith(order)).distinct().toList(),
+                isDecided))
         .toList();
   }
 
   private Stream<Election> agreeingWith(List<Integer> other) {
     return states.keySet().stream()
-        .filter(
-            own ->
-                own.stream()
-                    .filter(other::contains)
-                    .toList()
-                    .equals(other.stream().filter(own::contains).toList()))
+        .filter(own ->
+            own.stream()
+                .filter(other::contains)
+                .toList()
+                .equals(other.stream().filter(own::contains).toList()))
         .map(states::get);
   }
 }

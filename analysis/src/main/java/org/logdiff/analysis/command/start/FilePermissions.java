@@ -56,10 +56,9 @@ final class FilePermissions {
     static Optional<FileAccess> of(EvidenceView view, Path path) throws IOException {
       return Optional.of(view.ownerAndMode(path))
           .filter(unix -> !unix.isEmpty())
-          .map(
-              unix ->
-                  new FileAccess(
-                      (int) unix.get("uid"), (int) unix.get("gid"), (int) unix.get("mode") & 0777));
+          .map(unix ->
+              new FileAccess(
+                  (int) unix.get("uid"), (int) unix.get("gid"), (int) unix.get("mode") & 0777));
     }
   }
 
@@ -176,10 +175,8 @@ final class FilePermissions {
               true));
     }
     return denied.entrySet().stream()
-        .map(
-            each ->
-                new Hazard(
-                    Hazard.Cause.NO_PERMISSION, each.getKey(), describe(each.getValue(), user)))
+        .map(each ->
+            new Hazard(Hazard.Cause.NO_PERMISSION, each.getKey(), describe(each.getValue(), user)))
         .toList();
   }
 

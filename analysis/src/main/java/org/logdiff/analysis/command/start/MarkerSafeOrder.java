@@ -35,11 +35,9 @@ final class MarkerSafeOrder {
     boolean mayLoseMarker() {
       return !partition.hasLeader()
           && coordinators.stream()
-              .anyMatch(
-                  each ->
-                      each.hasLeader()
-                          && (isDecided
-                              || each.running().size() >= each.rules().minIsrForWrites()));
+              .anyMatch(each ->
+                  each.hasLeader()
+                      && (isDecided || each.running().size() >= each.rules().minIsrForWrites()));
     }
 
     /** Whether the brokers that give the partition no leader suffice for the coordinator. */
@@ -114,11 +112,10 @@ final class MarkerSafeOrder {
     for (Open each : waiting) {
       Election state = each.partition;
       state.stopped().stream()
-          .filter(
-              node ->
-                  state.isr().contains(node)
-                      || state.elr().contains(node)
-                      || node == state.lastKnownLeader())
+          .filter(node ->
+              state.isr().contains(node)
+                  || state.elr().contains(node)
+                  || node == state.lastKnownLeader())
           .forEach(node -> needed.merge(node, 1, Integer::sum));
     }
     return needed.keySet().stream().sorted(Comparator.comparing(needed::get).reversed()).toList();

@@ -41,10 +41,9 @@ public record MetadataVersions(String release, int lowest, int highest) {
     return !parts.matches()
         ? Optional.empty()
         : Optional.ofNullable(HIGHEST.get(parts.group(1)))
-            .map(
-                highest ->
-                    new MetadataVersions(
-                        release, release.startsWith("3") ? 1 : LOWEST_FROM_4_0, highest));
+            .map(highest ->
+                new MetadataVersions(
+                    release, release.startsWith("3") ? 1 : LOWEST_FROM_4_0, highest));
   }
 
   /** What any of the replayed releases can run with. */
@@ -59,16 +58,14 @@ public record MetadataVersions(String release, int lowest, int highest) {
    */
   public Optional<String> refusal(RaftLog log) {
     return refusalOfLatest(log)
-        .or(
-            () ->
-                Stream.of(log.firstMetadataVersion(), log.highestMetadataVersion())
-                    .filter(this::refuses)
-                    .findFirst()
-                    .map(
-                        level ->
-                            "no snapshot was taken since metadata.version was changed, so it still loads feature level "
-                                + level
-                                + supported()));
+        .or(() ->
+            Stream.of(log.firstMetadataVersion(), log.highestMetadataVersion())
+                .filter(this::refuses)
+                .findFirst()
+                .map(level ->
+                    "no snapshot was taken since metadata.version was changed, so it still loads feature level "
+                        + level
+                        + supported()));
   }
 
   /** Why it cannot run with the levels at the end of a log, which may be another node's. */
@@ -88,15 +85,12 @@ public record MetadataVersions(String release, int lowest, int highest) {
   Optional<String> refusalOfFeatures(RaftLog log, int nodeId) {
     List<String> foreign = foreignFeatures(log, nodeId);
     return log.features().entrySet().stream()
-        .filter(
-            feature ->
-                !supports(feature.getKey(), feature.getValue())
-                    && !foreign.contains(feature.getKey()))
+        .filter(feature ->
+            !supports(feature.getKey(), feature.getValue()) && !foreign.contains(feature.getKey()))
         .findFirst()
-        .map(
-            feature ->
-                "the cluster has %s=%d, which Kafka %s does not support, so the broker cannot register"
-                    .formatted(feature.getKey(), feature.getValue(), release));
+        .map(feature ->
+            "the cluster has %s=%d, which Kafka %s does not support, so the broker cannot register"
+                .formatted(feature.getKey(), feature.getValue(), release));
   }
 
   /**

@@ -90,18 +90,15 @@ final class NodeFileCheck {
       own.paths().stream()
           .filter(path -> own.meta(path).map(MetaProperties::version).orElse(0) != 0)
           .limit(1)
-          .forEach(
-              path ->
-                  fail(
-                      path,
-                      "the properties file is for ZooKeeper mode, but meta.properties has version 1, as on a KRaft node"));
+          .forEach(path ->
+              fail(
+                  path,
+                  "the properties file is for ZooKeeper mode, but meta.properties has version 1, as on a KRaft node"));
     } else if (file.isController() && !file.isBroker()) {
       own.listings().stream()
           .filter(NodeFileCheck::hasReplicas)
-          .forEach(
-              listing ->
-                  notLoaded(
-                      listing, "process.roles lacks broker", "process.roles=broker,controller"));
+          .forEach(listing ->
+              notLoaded(listing, "process.roles lacks broker", "process.roles=broker,controller"));
     }
   }
 
@@ -230,10 +227,9 @@ final class NodeFileCheck {
     int expected = file.directories().indexOf(file.metadataDirectory().orElseThrow());
     boolean fits =
         own.withMetadata()
-            .map(
-                listing ->
-                    own.listings().indexOf(listing) == expected
-                        || (expected == file.logDirs().size() && !BrokerLogDirs.hasData(listing)))
+            .map(listing ->
+                own.listings().indexOf(listing) == expected
+                    || (expected == file.logDirs().size() && !BrokerLogDirs.hasData(listing)))
             .orElse(true);
     note(
         "whether __cluster_metadata-0 is in " + Shown.path(file.directories().get(expected)),
@@ -269,9 +265,8 @@ final class NodeFileCheck {
 
   private static boolean hasReplicas(LogDirectory listing) {
     return listing.partitions().stream()
-        .anyMatch(
-            name ->
-                !name.partition().equals(PartitionStart.METADATA)
-                    && name.name().equals(name.partition().toString()));
+        .anyMatch(name ->
+            !name.partition().equals(PartitionStart.METADATA)
+                && name.name().equals(name.partition().toString()));
   }
 }

@@ -67,12 +67,11 @@ record NodeFileRules(NodeFile file, MetadataVersions release) {
     Set<Integer> voters = file.voters();
     return file.nodeId()
         .filter(id -> !voters.isEmpty() && voters.contains(id) != file.isController())
-        .map(
-            id ->
-                (file.isController()
-                        ? "node %d is a controller, but is not in %s"
-                        : "node %d is in %s, but process.roles lacks controller")
-                    .formatted(id, VOTERS));
+        .map(id ->
+            (file.isController()
+                    ? "node %d is a controller, but is not in %s"
+                    : "node %d is in %s, but process.roles lacks controller")
+                .formatted(id, VOTERS));
   }
 
   private Optional<String> ofLogDirs() {

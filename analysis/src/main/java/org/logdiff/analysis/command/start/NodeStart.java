@@ -56,10 +56,9 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
           .latest()
           .flatMap(log -> ofDistribution(own, log, request.release()))
           .ifPresent(notes::add);
-      newDisks.forEach(
-          path ->
-              hazards.add(
-                  new Hazard(Hazard.Cause.NOT_FORMATTED, path, Shown.path(path) + " is empty")));
+      newDisks.forEach(path ->
+          hazards.add(
+              new Hazard(Hazard.Cause.NOT_FORMATTED, path, Shown.path(path) + " is empty")));
     }
     hazards.addAll(
         new FilePermissions(view, own, path -> FilePermissions.FileAccess.of(view, path))
@@ -80,18 +79,16 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
         isKRaft(own, cluster, request) ? cluster.quorum().latest() : Optional.empty();
     return log.flatMap(release::refusal)
         .or(() -> latest.flatMap(release::refusalOfLatest))
-        .or(
-            () ->
-                latest
-                    .filter(any -> own.hasData())
-                    .flatMap(each -> release.refusalOfFeatures(each, own.nodeId().orElse(-1))))
-        .map(
-            why ->
-                new Hazard(
-                    Hazard.Cause.METADATA_VERSION,
-                    own.inUse(PartitionStart.METADATA)
-                        .orElse(own.first().resolve(PartitionStart.METADATA.toString())),
-                    why));
+        .or(() ->
+            latest
+                .filter(any -> own.hasData())
+                .flatMap(each -> release.refusalOfFeatures(each, own.nodeId().orElse(-1))))
+        .map(why ->
+            new Hazard(
+                Hazard.Cause.METADATA_VERSION,
+                own.inUse(PartitionStart.METADATA)
+                    .orElse(own.first().resolve(PartitionStart.METADATA.toString())),
+                why));
   }
 
   /** The answer is open unless the node starts with software that is known to have the features. */
@@ -125,15 +122,14 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
         .map(RaftLog::metadataVersion)
         .filter(level -> level > 0 && level < FIRST_LEVEL_WITH_JBOD)
         .filter(level -> own.listings().stream().filter(BrokerLogDirs::hasData).count() > 1)
-        .map(
-            level ->
-                new NotExamined(
-                    own.name(),
-                    "a start with several log dirs",
-                    "KRaft supports them only from metadata.version 3.7-IV2 on, and the cluster has feature level "
-                        + level
-                        + ". Raise it with kafka-features.sh",
-                    true));
+        .map(level ->
+            new NotExamined(
+                own.name(),
+                "a start with several log dirs",
+                "KRaft supports them only from metadata.version 3.7-IV2 on, and the cluster has feature level "
+                    + level
+                    + ". Raise it with kafka-features.sh",
+                true));
   }
 
   private static boolean isKRaft(
@@ -158,9 +154,8 @@ record NodeStart(List<Hazard> hazards, boolean hasWrongId) {
     }
     boolean isOfGivenNode =
         files.stream()
-            .anyMatch(
-                file ->
-                    cluster.nodes().stream().anyMatch(node -> node.nodeId().equals(file.nodeId())));
+            .anyMatch(file ->
+                cluster.nodes().stream().anyMatch(node -> node.nodeId().equals(file.nodeId())));
     boolean isAlone = cluster.nodes().size() == 1 || request.brokers().size() == 1;
     if (isAlone && files.size() == 1 && !isOfGivenNode) {
       return Optional.of(files.get(0));

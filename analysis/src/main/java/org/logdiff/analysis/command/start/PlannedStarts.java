@@ -118,10 +118,9 @@ final class PlannedStarts {
     return result.partitions().stream()
         .map(PartitionResult::assessment)
         .filter(partition -> !partition.isLogDir())
-        .flatMap(
-            partition ->
-                partition.replicas().stream()
-                    .map(replica -> key(partition.partition(), replica.broker().nodeId())))
+        .flatMap(partition ->
+            partition.replicas().stream()
+                .map(replica -> key(partition.partition(), replica.broker().nodeId())))
         .collect(Collectors.toSet());
   }
 
@@ -173,12 +172,11 @@ final class PlannedStarts {
     }
     return plan.assessments().stream()
         .filter(partition -> partition.placement().brokers().containsKey(node))
-        .map(
-            partition ->
-                partition.replicas().stream()
-                        .anyMatch(each -> broker.isSame(each.broker()) && partition.isStopped(each))
-                    ? Presence.DOWN
-                    : partition.placement().presenceOf(broker))
+        .map(partition ->
+            partition.replicas().stream()
+                    .anyMatch(each -> broker.isSame(each.broker()) && partition.isStopped(each))
+                ? Presence.DOWN
+                : partition.placement().presenceOf(broker))
         .max(Comparator.naturalOrder())
         .orElseGet(() -> cluster.copies().of(node).presence());
   }
@@ -324,11 +322,8 @@ final class PlannedStarts {
     List<Finding> unknown =
         findings.stream()
             .filter(finding -> !known.contains(finding.fingerprint()))
-            .map(
-                finding ->
-                    finding
-                        .withReplica(broker.name())
-                        .withDetail(it -> it.files.isFoundForPlan = true))
+            .map(finding ->
+                finding.withReplica(broker.name()).withDetail(it -> it.files.isFoundForPlan = true))
             .toList();
     if (!unknown.isEmpty()) {
       found.add(

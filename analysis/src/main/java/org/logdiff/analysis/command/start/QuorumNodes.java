@@ -58,14 +58,9 @@ final class QuorumNodes {
         continue; // its metadata log may be in a directory that was not given
       }
       log.map(raft -> raft.orStaticVoters(given.quorumVoters()))
-          .flatMap(
-              raft ->
-                  QuorumNode.of(
-                      node.name(),
-                      node.meta(logDir),
-                      logDir,
-                      node.hasData() && node.wasClean(),
-                      raft))
+          .flatMap(raft ->
+              QuorumNode.of(
+                  node.name(), node.meta(logDir), logDir, node.hasData() && node.wasClean(), raft))
           .ifPresent(nodes::add);
     }
     return nodes;
@@ -77,10 +72,9 @@ final class QuorumNodes {
         name,
         "its role in the quorum",
         hazard
-            .map(
-                first ->
-                    "its metadata log is damaged (%s: %s); run logdiff start for that node too"
-                        .formatted(Shown.fileName(first.path()), first.seen()))
+            .map(first ->
+                "its metadata log is damaged (%s: %s); run logdiff start for that node too"
+                    .formatted(Shown.fileName(first.path()), first.seen()))
             .orElse(
                 "its metadata log changed while it was read, or its slim copy lacks the details"),
         hazard.isPresent());

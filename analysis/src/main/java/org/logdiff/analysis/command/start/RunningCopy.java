@@ -93,10 +93,9 @@ record RunningCopy(BrokerCopy copy, boolean isAnyFenced, BrokerCopies copies) {
     Path directory = hazard.path().getParent();
     return TopicPartition.parse(directory.getFileName().toString()).stream()
         .flatMap(partition -> copies.sourcesOf(partition).stream())
-        .anyMatch(
-            source ->
-                source.directory().equals(directory)
-                    && source.logDir().copy().reason() == BrokerCopy.Reason.RESTARTED);
+        .anyMatch(source ->
+            source.directory().equals(directory)
+                && source.logDir().copy().reason() == BrokerCopy.Reason.RESTARTED);
   }
 
   /**

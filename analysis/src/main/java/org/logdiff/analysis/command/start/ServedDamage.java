@@ -75,10 +75,9 @@ record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica)
     return finding.exhibits().stream()
         .limit(1)
         .map(exhibit -> offsetInName(exhibit.file()))
-        .anyMatch(
-            base ->
-                log.segments().stream()
-                    .anyMatch(segment -> segment.baseOffset() == base && !isServed(segment)));
+        .anyMatch(base ->
+            log.segments().stream()
+                .anyMatch(segment -> segment.baseOffset() == base && !isServed(segment)));
   }
 
   /** The paths of a slim copy's findings are those of its broker. */

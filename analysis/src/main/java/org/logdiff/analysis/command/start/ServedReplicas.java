@@ -119,11 +119,10 @@ final class ServedReplicas {
     return errors.stream()
         .filter(error -> error.partition().equals(partition))
         .map(StartReport.ReplicaError::finding)
-        .anyMatch(
-            error ->
-                error.kind() == FindingKind.DAMAGED_BATCH
-                    ? segmentOf(error) == segmentOf(finding)
-                    : finding.producerId() != null && KindTable.of(error).isLoss());
+        .anyMatch(error ->
+            error.kind() == FindingKind.DAMAGED_BATCH
+                ? segmentOf(error) == segmentOf(finding)
+                : finding.producerId() != null && KindTable.of(error).isLoss());
   }
 
   private static long segmentOf(Finding finding) {
@@ -182,11 +181,10 @@ final class ServedReplicas {
     return hazard != null
         && hazard.cause() == Hazard.Cause.MISSING_SEGMENTS
         && damage.stream()
-            .anyMatch(
-                error ->
-                    error.kind() == FindingKind.DAMAGED_BATCH
-                        && segmentOf(error) <= hazard.offsets().first()
-                        && isLastBefore(view, error.exhibits().get(0).file(), hazard));
+            .anyMatch(error ->
+                error.kind() == FindingKind.DAMAGED_BATCH
+                    && segmentOf(error) <= hazard.offsets().first()
+                    && isLastBefore(view, error.exhibits().get(0).file(), hazard));
   }
 
   private static boolean isLastBefore(EvidenceView view, Path segment, Hazard gap) {

@@ -179,11 +179,10 @@ final class ShortLogs {
   private boolean isExpectedHere(TopicPartition partition, Optional<Election> state) {
     return state
         .map(last -> last.replicas().contains(node))
-        .orElseGet(
-            () ->
-                !metadata.isReadToTheEnd()
-                    && own.hasRecoveryPoint(partition)
-                    && own.directories(partition).isEmpty());
+        .orElseGet(() ->
+            !metadata.isReadToTheEnd()
+                && own.hasRecoveryPoint(partition)
+                && own.directories(partition).isEmpty());
   }
 
   Optional<String> whyItCanLead(Election last) {
@@ -215,12 +214,10 @@ final class ShortLogs {
     }
     return state.stream()
         .flatMap(last -> eligible(last).stream())
-        .filter(
-            id ->
-                others.stream()
-                    .noneMatch(
-                        other ->
-                            other.nodeId().equals(Optional.of(id)) && showsLogOf(other, partition)))
+        .filter(id ->
+            others.stream()
+                .noneMatch(other ->
+                    other.nodeId().equals(Optional.of(id)) && showsLogOf(other, partition)))
         .findFirst()
         .map(id -> "the metadata shows that broker " + id + " is in the ISR or the ELR");
   }

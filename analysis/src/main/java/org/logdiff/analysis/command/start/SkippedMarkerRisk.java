@@ -66,19 +66,17 @@ record SkippedMarkerRisk(
     Map<TopicPartition, List<MarkerSafeOrder.Open>> open = openIn(offline, coordinators);
     List<TopicPartition> left =
         open.keySet().stream()
-            .filter(
-                each ->
-                    open.get(each).stream()
-                        .filter(one -> staysOffline(one.partition()))
-                        .anyMatch(one -> one.mayLoseMarkerInSomeOrder(cluster::wasShutdownClean)))
+            .filter(each ->
+                open.get(each).stream()
+                    .filter(one -> staysOffline(one.partition()))
+                    .anyMatch(one -> one.mayLoseMarkerInSomeOrder(cluster::wasShutdownClean)))
             .toList();
     return left.stream()
         .findFirst()
-        .map(
-            first ->
-                Map.entry(
-                    first.toString(),
-                    finding(left, open.values().stream().flatMap(List::stream).toList())));
+        .map(first ->
+            Map.entry(
+                first.toString(),
+                finding(left, open.values().stream().flatMap(List::stream).toList())));
   }
 
   private boolean maySkipMarkers() {
@@ -99,12 +97,11 @@ record SkippedMarkerRisk(
         PartitionRoles.of(partition, cluster.metadata(), request.config(), false);
     return roles
         .stored()
-        .map(
-            stored ->
-                roles
-                    .asReported(Election.NOBODY)
-                    .map(now -> FencingOrders.of(now, any -> false))
-                    .orElseGet(() -> FencingOrders.of(stored, this::isStopped)));
+        .map(stored ->
+            roles
+                .asReported(Election.NOBODY)
+                .map(now -> FencingOrders.of(now, any -> false))
+                .orElseGet(() -> FencingOrders.of(stored, this::isStopped)));
   }
 
   private boolean isStopped(int node) {
@@ -141,22 +138,19 @@ record SkippedMarkerRisk(
             .keySet();
     Map<TopicPartition, List<MarkerSafeOrder.Open>> open = new TreeMap<>();
     Set<Long> known = new HashSet<>();
-    coordinators.forEach(
-        (number, coordinator) -> {
-          for (TransactionLogRecord.State state : latest.getOrDefault(number, Map.of()).values()) {
-            known.add(state.producerId());
-            state.partitions().stream()
-                .filter(offline::containsKey)
-                .forEach(
-                    partition ->
-                        open.computeIfAbsent(partition, any -> new ArrayList<>())
-                            .addAll(
-                                offline
-                                    .get(partition)
-                                    .withTransaction(
-                                        List.of(coordinator), state.status().isPrepare())));
-          }
-        });
+    coordinators.forEach((number, coordinator) -> {
+      for (TransactionLogRecord.State state : latest.getOrDefault(number, Map.of()).values()) {
+        known.add(state.producerId());
+        state.partitions().stream()
+            .filter(offline::containsKey)
+            .forEach(partition ->
+                open.computeIfAbsent(partition, any -> new ArrayList<>())
+                    .addAll(
+                        offline
+                            .get(partition)
+                            .withTransaction(List.of(coordinator), state.status().isPrepare())));
+      }
+    });
     List<FencingOrders> unread =
         coordinators.keySet().stream()
             .filter(number -> !read.contains(number))

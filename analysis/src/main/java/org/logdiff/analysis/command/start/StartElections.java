@@ -64,11 +64,8 @@ final class StartElections {
       // A description does not name the last known leader.
       if (!own.wasClean()
           && described
-              .filter(
-                  now ->
-                      now.leader() < 0
-                          && now.replicas().size() > 1
-                          && now.elr().equals(List.of(node)))
+              .filter(now ->
+                  now.leader() < 0 && now.replicas().size() > 1 && now.elr().equals(List.of(node)))
               .isPresent()) {
         withUnseenLeader.add(partition);
       }
@@ -86,10 +83,9 @@ final class StartElections {
             && known.get().isr().size() > 1
             && (cluster.isWhollyDown()
                 || known.get().isr().stream()
-                    .allMatch(
-                        each ->
-                            cluster.starting().contains(each)
-                                && !cluster.copies().of(each).stillRuns()));
+                    .allMatch(each ->
+                        cluster.starting().contains(each)
+                            && !cluster.copies().of(each).stillRuns()));
     if (isBeforeFencing || cluster.isWhollyDown()) {
       state = state.afterStops(state.replicas());
     }
@@ -104,9 +100,8 @@ final class StartElections {
     Optional<ElectionForecast> forecast = forecast(partition, state);
     if (isBeforeFencing) {
       forecast =
-          forecast.map(
-              next ->
-                  next.beforeFencing(FencingOrders.of(known.get(), any -> true).states().values()));
+          forecast.map(next ->
+              next.beforeFencing(FencingOrders.of(known.get(), any -> true).states().values()));
     }
     forecast.ifPresent(next -> forecasts.put(partition.toString(), next));
     return forecast.flatMap(next -> hazardOf(partition, next));
@@ -128,9 +123,8 @@ final class StartElections {
     List<Election> withLater =
         Stream.concat(
                 elections.stream()
-                    .filter(
-                        each ->
-                            !forecast.isBeforeFencing() || isToldOnlyHere(each.leader(), forecast)),
+                    .filter(each ->
+                        !forecast.isBeforeFencing() || isToldOnlyHere(each.leader(), forecast)),
                 inAnyOrder.stream().filter(each -> each.leader() == node))
             .toList();
     return forecast

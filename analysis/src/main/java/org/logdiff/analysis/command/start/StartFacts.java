@@ -108,11 +108,10 @@ final class StartFacts {
     Map<String, PartitionFacts> all = new LinkedHashMap<>(ofOne);
     all.putAll(ofComparison);
     all.values().removeIf(facts -> facts.findings().isEmpty() && !needsLongerTail(facts));
-    all.replaceAll(
-        (key, facts) ->
-            forecasts.containsKey(facts.partition())
-                ? facts.with(forecasts.get(facts.partition()))
-                : facts);
+    all.replaceAll((key, facts) ->
+        forecasts.containsKey(facts.partition())
+            ? facts.with(forecasts.get(facts.partition()))
+            : facts);
     return List.copyOf(all.values());
   }
 }

@@ -97,13 +97,9 @@ public record StartReport(
           otherFindings,
           otherErrors,
           balances.stream()
-              .map(
-                  balance ->
-                      balance.with(
-                          entry ->
-                              entry.status().isOpen()
-                                  ? entry.judged(Reason.Status.ACCEPTED)
-                                  : entry))
+              .map(balance ->
+                  balance.with(entry ->
+                      entry.status().isOpen() ? entry.judged(Reason.Status.ACCEPTED) : entry))
               .toList(),
           absent,
           uncheckedElections);
@@ -115,12 +111,11 @@ public record StartReport(
      */
     public boolean hasUnaccountedRecords() {
       return findings.stream()
-          .anyMatch(
-              finding ->
-                  finding.kind() == FindingKind.UNACCOUNTED_RECORDS
-                      || finding.kind() == FindingKind.FILES_DISAGREE
-                      || finding.kind() == FindingKind.MISPLACED_GROUP_OFFSETS
-                      || finding.kind() == FindingKind.START_SKIPS_MARKER);
+          .anyMatch(finding ->
+              finding.kind() == FindingKind.UNACCOUNTED_RECORDS
+                  || finding.kind() == FindingKind.FILES_DISAGREE
+                  || finding.kind() == FindingKind.MISPLACED_GROUP_OFFSETS
+                  || finding.kind() == FindingKind.START_SKIPS_MARKER);
     }
 
     /** Whether the start itself does harm, or fails. */

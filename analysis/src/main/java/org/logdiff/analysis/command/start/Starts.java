@@ -182,10 +182,8 @@ public final class Starts {
       for (BrokerStart start : starts) {
         Map<Path, CheckedLog> checked =
             reading
-                .map(
-                    each ->
-                        each.listener()
-                            .during(progress -> start.read(each.examination(), progress)))
+                .map(each ->
+                    each.listener().during(progress -> start.read(each.examination(), progress)))
                 .orElse(Map.of());
         checked.values().stream()
             .flatMap(log -> log.failures().stream())
@@ -197,9 +195,8 @@ public final class Starts {
       partitions = facts.all();
       otherErrors = compared.errorsBeside(brokers.stream().map(BrokerLogDirs::nodeId).toList());
       notes.addAll(
-          compared.notes(
-              (partition, replica) ->
-                  starts.stream().anyMatch(start -> start.hasSettled(partition, replica))));
+          compared.notes((partition, replica) ->
+              starts.stream().anyMatch(start -> start.hasSettled(partition, replica))));
       if (!started.isEmpty()
           && started.stream().noneMatch(StartReport.StartedBroker::mustNotStart)) {
         notes.add(NodeStart.unchecked(request.config()));
@@ -364,10 +361,8 @@ public final class Starts {
     Optional<Path> deciding =
         quorum
             .decidingLogDir()
-            .filter(
-                logDir ->
-                    SlimCopies.of(view).holding(logDir).stream()
-                        .allMatch(copy -> !copy.isPartial()));
+            .filter(logDir ->
+                SlimCopies.of(view).holding(logDir).stream().allMatch(copy -> !copy.isPartial()));
     if (deciding.isPresent() && all.size() > 1 && !metadata.isOnlyFrom(deciding.get())) {
       metadata = metadataOf(view, List.of(deciding.get()), isMigrating);
     }
@@ -400,12 +395,8 @@ public final class Starts {
             all.stream()
                 .filter(
                     node -> node.nodeId().isPresent() && !FetchManifest.isIn(view, node.first()))
-                .filter(
-                    node ->
-                        SlimCopies.of(view)
-                            .holding(node.first())
-                            .filter(SlimCopy::isPartial)
-                            .isEmpty())
+                .filter(node ->
+                    SlimCopies.of(view).holding(node.first()).filter(SlimCopy::isPartial).isEmpty())
                 .map(node -> new ClusterWitnesses.Node(node.nodeId().get(), node.listings()))
                 .toList(),
             threads),

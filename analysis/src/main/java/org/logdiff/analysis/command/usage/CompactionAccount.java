@@ -74,13 +74,12 @@ final class CompactionAccount {
     account.lags =
         Stream.of(ConfigKey.MIN_COMPACTION_LAG_MS, ConfigKey.MAX_COMPACTION_LAG_MS)
             .map(config::value)
-            .map(
-                lag ->
-                    ReportedSettings.withoutHistory(
-                        lag.key().kafkaName(),
-                        lag.text(),
-                        lag.from(),
-                        lag.origin() == ConfigOrigin.TOPIC))
+            .map(lag ->
+                ReportedSettings.withoutHistory(
+                    lag.key().kafkaName(),
+                    lag.text(),
+                    lag.from(),
+                    lag.origin() == ConfigOrigin.TOPIC))
             .toList();
   }
 
@@ -253,9 +252,8 @@ final class CompactionAccount {
     if (waits
         && state.uncompactedBytes() > 0
         && usage.obstacles().stream()
-            .noneMatch(
-                each ->
-                    NO_PASS_IN_SIGHT.contains(each.kind()) || each.kind() == Kind.OPEN_TRANSACTION)
+            .noneMatch(each ->
+                NO_PASS_IN_SIGHT.contains(each.kind()) || each.kind() == Kind.OPEN_TRANSACTION)
         && state
             .records()
             .map(read -> read.supersededBytes() > read.nextPassFreesBytes())
@@ -344,9 +342,8 @@ final class CompactionAccount {
             seen + ": the keys do not repeat.",
             "The partition grows with each new key, until tombstones delete keys."));
     // Compacting sooner frees nothing then.
-    account.needs.removeIf(
-        need ->
-            need.type() == SpaceAction.LOWER_DIRTY_RATIO
-                || need.type() == SpaceAction.ROLL_FOR_COMPACTION);
+    account.needs.removeIf(need ->
+        need.type() == SpaceAction.LOWER_DIRTY_RATIO
+            || need.type() == SpaceAction.ROLL_FOR_COMPACTION);
   }
 }

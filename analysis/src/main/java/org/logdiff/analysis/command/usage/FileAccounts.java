@@ -139,13 +139,12 @@ final class FileAccounts {
     }
     Set<Path> swappedIn =
         segments.stream()
-            .flatMap(
-                each ->
-                    Stream.of(
-                        Optional.of(each.log()),
-                        each.offsetIndex(),
-                        each.timeIndex(),
-                        each.transactionIndex()))
+            .flatMap(each ->
+                Stream.of(
+                    Optional.of(each.log()),
+                    each.offsetIndex(),
+                    each.timeIndex(),
+                    each.transactionIndex()))
             .flatMap(Optional::stream)
             .filter(file -> file.name().leftover().isPresent())
             .map(LogFile::path)

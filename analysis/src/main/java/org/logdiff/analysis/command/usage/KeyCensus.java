@@ -49,11 +49,10 @@ final class KeyCensus implements PassListener {
     owner =
         InternalTopic.of(topic)
             .filter(InternalTopic::isOfCoordinator)
-            .map(
-                internal ->
-                    internal == InternalTopic.TRANSACTION_STATE
-                        ? NamedText.Role.TRANSACTIONAL_ID
-                        : NamedText.Role.GROUP);
+            .map(internal ->
+                internal == InternalTopic.TRANSACTION_STATE
+                    ? NamedText.Role.TRANSACTIONAL_ID
+                    : NamedText.Role.GROUP);
   }
 
   /** Empty if the closed segments cannot be read. */
@@ -121,10 +120,9 @@ final class KeyCensus implements PassListener {
     return Math.max(
         0,
         pass.groups().stream()
-            .mapToLong(
-                group ->
-                    group.segments().stream().mapToLong(SegmentTotals::sizeBytes).sum()
-                        - group.after().sizeBytes())
+            .mapToLong(group ->
+                group.segments().stream().mapToLong(SegmentTotals::sizeBytes).sum()
+                    - group.after().sizeBytes())
             .sum());
   }
 
@@ -166,14 +164,13 @@ final class KeyCensus implements PassListener {
 
   private List<Weight> heaviest() {
     return counters.entrySet().stream()
-        .map(
-            each ->
-                new Weight(
-                    each.getKey(),
-                    owner,
-                    each.getValue().records,
-                    each.getValue().bytes,
-                    (double) each.getValue().bytes / recordBytes))
+        .map(each ->
+            new Weight(
+                each.getKey(),
+                owner,
+                each.getValue().records,
+                each.getValue().bytes,
+                (double) each.getValue().bytes / recordBytes))
         .filter(weight -> weight.share() >= LEAST_SHARE)
         .sorted(
             Comparator.comparingLong((Weight weight) -> -weight.bytes())

@@ -33,9 +33,8 @@ final class MistakenSettings {
     List<ConfigValue> set =
         Stream.of(limits.time(), limits.size())
             .filter(limit -> limit.asLong() >= 0 && limit.setAs().equals(limit.key().kafkaName()))
-            .filter(
-                limit ->
-                    limit.origin() == ConfigOrigin.TOPIC || limit.origin() == ConfigOrigin.GIVEN)
+            .filter(limit ->
+                limit.origin() == ConfigOrigin.TOPIC || limit.origin() == ConfigOrigin.GIVEN)
             .toList();
     if (limits.applies() || set.isEmpty()) {
       return;

@@ -128,14 +128,13 @@ final class MovableFiles {
       List<Account> kept = new ArrayList<>();
       keepHarmless(before, moved, kept);
       moved.removeAll(kept);
-      moved.forEach(
-          account ->
-              notes.add(
-                  new NotExamined(
-                      null,
-                      account.path.toString(),
-                      "nothing of it is to be moved: the replay of the start goes worse without its files",
-                      false)));
+      moved.forEach(account ->
+          notes.add(
+              new NotExamined(
+                  null,
+                  account.path.toString(),
+                  "nothing of it is to be moved: the replay of the start goes worse without its files",
+                  false)));
       moved = kept;
       after = start(moved);
     }
@@ -151,10 +150,9 @@ final class MovableFiles {
         continue;
       }
       relieved.add(account.logDir());
-      account.needs.removeIf(
-          need ->
-              need.type() == SpaceAction.MOVE_STRAY_DIRECTORIES
-                  || need.type() == SpaceAction.MOVE_FOREIGN_FILES);
+      account.needs.removeIf(need ->
+          need.type() == SpaceAction.MOVE_STRAY_DIRECTORIES
+              || need.type() == SpaceAction.MOVE_FOREIGN_FILES);
       account.need(
           SpaceAction.MAKE_ROOM,
           Relief.of(own)
@@ -181,15 +179,11 @@ final class MovableFiles {
     Map<String, List<Finding>> findings = new HashMap<>();
     for (PartitionFacts facts : after.partitions()) {
       facts.findings().stream()
-          .filter(
-              finding ->
-                  finding.kind() == FindingKind.UNACCOUNTED_RECORDS || isOfFirstSegments(finding))
+          .filter(finding ->
+              finding.kind() == FindingKind.UNACCOUNTED_RECORDS || isOfFirstSegments(finding))
           .filter(finding -> !earlier.contains(finding.fingerprint()))
-          .forEach(
-              finding ->
-                  findings
-                      .computeIfAbsent(facts.partition(), none -> new ArrayList<>())
-                      .add(finding));
+          .forEach(finding ->
+              findings.computeIfAbsent(facts.partition(), none -> new ArrayList<>()).add(finding));
     }
     return findings;
   }

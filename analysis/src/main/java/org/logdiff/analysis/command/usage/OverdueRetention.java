@@ -115,11 +115,9 @@ final class OverdueRetention {
   /** Only the metadata log shows when a topic's setting was made. */
   private boolean hasSettingOfUnknownAge() {
     return limits.limits().stream()
-        .anyMatch(
-            limit ->
-                limit.origin() == ConfigOrigin.GIVEN
-                    && (limit.setAs().equals(limit.key().kafkaName())
-                        || survey.metadata().isSilent()));
+        .anyMatch(limit ->
+            limit.origin() == ConfigOrigin.GIVEN
+                && (limit.setAs().equals(limit.key().kafkaName()) || survey.metadata().isSilent()));
   }
 
   /**

@@ -161,15 +161,13 @@ final class PartitionAccounts {
             served.size(),
             survey.metadata().topic(topic).map(known -> known.partitions().size()).orElse(0));
     long topicBytes = served.values().stream().mapToLong(StoredLog::bytes).sum();
-    served.forEach(
-        (account, log) -> {
-          try {
-            MistakenSettings.perPartition(
-                account, log, limits, partitions, topicBytes, survey.atMs());
-          } catch (IOException e) {
-            survey.failures().add(account.path + ": " + Unreadable.why(e));
-          }
-        });
+    served.forEach((account, log) -> {
+      try {
+        MistakenSettings.perPartition(account, log, limits, partitions, topicBytes, survey.atMs());
+      } catch (IOException e) {
+        survey.failures().add(account.path + ": " + Unreadable.why(e));
+      }
+    });
     return accounts;
   }
 
@@ -336,26 +334,20 @@ final class PartitionAccounts {
       }
       found =
           open.filter(transaction -> transaction.firstOffset() < log.endOffset(next))
-              .map(
-                  transaction ->
-                      CleanerObstacles.openTransaction(
-                          transaction,
-                          log.bytes(next, log.active()),
-                          "the upload to tiered storage"))
-              .or(
-                  () ->
-                      Optional.of(
-                          survey.uploads().notBegun(topicId, partition, waitingBytes, limits)));
+              .map(transaction ->
+                  CleanerObstacles.openTransaction(
+                      transaction, log.bytes(next, log.active()), "the upload to tiered storage"))
+              .or(() ->
+                  Optional.of(survey.uploads().notBegun(topicId, partition, waitingBytes, limits)));
     }
-    found.ifPresent(
-        obstacle -> {
-          account.add(obstacle);
-          account.need(
-              obstacle.kind() == Obstacle.Kind.OPEN_TRANSACTION
-                  ? Note.LIST_TRANSACTIONS
-                  : SpaceAction.RESUME_UPLOADS,
-              Relief.of(waitingBytes));
-        });
+    found.ifPresent(obstacle -> {
+      account.add(obstacle);
+      account.need(
+          obstacle.kind() == Obstacle.Kind.OPEN_TRANSACTION
+              ? Note.LIST_TRANSACTIONS
+              : SpaceAction.RESUME_UPLOADS,
+          Relief.of(waitingBytes));
+    });
   }
 
   private Replica open(Place place) throws IOException {

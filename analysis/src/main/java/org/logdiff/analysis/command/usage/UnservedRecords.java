@@ -47,14 +47,13 @@ final class UnservedRecords {
   boolean enter(Account account, long bytes) throws IOException {
     List<Entry> entries = entriesOf(account);
     List<Entry> open = entries.stream().filter(each -> each.status() != Status.DISCARDED).toList();
-    entries.forEach(
-        entry ->
-            account.remarks.add(
-                "%s: %s.%s"
-                    .formatted(
-                        account.partition.orElseThrow(),
-                        entry,
-                        open.contains(entry) ? " This may be their only copy: keep it." : "")));
+    entries.forEach(entry ->
+        account.remarks.add(
+            "%s: %s.%s"
+                .formatted(
+                    account.partition.orElseThrow(),
+                    entry,
+                    open.contains(entry) ? " This may be their only copy: keep it." : "")));
     if (open.isEmpty()) {
       account.excessBytes += bytes;
       return true;
@@ -93,13 +92,12 @@ final class UnservedRecords {
       accounts.put(partition, broker.of(partition));
     }
     return accounts.get(partition).entries().stream()
-        .filter(
-            entry ->
-                switch (entry.location()) {
-                  case DELETED_SEGMENTS, STRAY_DIRECTORY, DELETE_DIRECTORY, FUTURE_DIRECTORY ->
-                      entry.directory().equals(account.path);
-                  default -> false;
-                })
+        .filter(entry ->
+            switch (entry.location()) {
+              case DELETED_SEGMENTS, STRAY_DIRECTORY, DELETE_DIRECTORY, FUTURE_DIRECTORY ->
+                  entry.directory().equals(account.path);
+              default -> false;
+            })
         .toList();
   }
 }

@@ -81,10 +81,9 @@ public final class Usage {
       List<String> failures) {
     List<OtherCleaner> otherReplicas(TopicPartition partition) {
       return otherBrokers.stream()
-          .flatMap(
-              logDir ->
-                  OtherCleaner.in(logDir, request.brokerNames().ofLogDir(logDir.path()), partition)
-                      .stream())
+          .flatMap(logDir ->
+              OtherCleaner.in(logDir, request.brokerNames().ofLogDir(logDir.path()), partition)
+                  .stream())
           .toList();
     }
 
@@ -259,10 +258,9 @@ public final class Usage {
             beside.stream()
                 .filter(listing -> !paths.contains(listing.path()))
                 // The answer is about this broker, so another one's damaged checkpoint is no fault.
-                .map(
-                    listing ->
-                        LogDir.read(
-                            listing, new SmallFiles(name, new ArrayList<>(), new ArrayList<>())))
+                .map(listing ->
+                    LogDir.read(
+                        listing, new SmallFiles(name, new ArrayList<>(), new ArrayList<>())))
                 .toList(),
             new BrokerAccount(view, paths, metadata, request.config()).knowing(uploads),
             new Uploads(uploads),
@@ -271,9 +269,8 @@ public final class Usage {
             notes,
             failures);
     List<Account> accounts = new ArrayList<>();
-    topics.forEach(
-        (topic, places) ->
-            accounts.addAll(new PartitionAccounts(view, survey, topic, places).all()));
+    topics.forEach((topic, places) ->
+        accounts.addAll(new PartitionAccounts(view, survey, topic, places).all()));
     noteContradictions(survey, paths, accounts);
     if (request.selection().takesAll() && onlyDirectories.isEmpty()) {
       for (LogDirectory listing : own) {
@@ -329,11 +326,10 @@ public final class Usage {
     own.forEach(path -> names.put(path, name));
     survey
         .otherBrokers()
-        .forEach(
-            other ->
-                names.put(
-                    other.path(),
-                    other.nodeId().map(id -> "node " + id).orElse(other.path().toString())));
+        .forEach(other ->
+            names.put(
+                other.path(),
+                other.nodeId().map(id -> "node " + id).orElse(other.path().toString())));
     StoppedBrokers stopped = new StoppedBrokers(view, names, survey.metadata());
     accounts.stream()
         .flatMap(account -> account.partition.stream())
@@ -390,12 +386,11 @@ public final class Usage {
     accounts.stream()
         .map(Account::usage)
         .sorted(DirectoryUsage.LARGEST_FIRST)
-        .forEach(
-            usage ->
-                topics
-                    .computeIfAbsent(
-                        usage.partition().map(TopicPartition::topic), none -> new ArrayList<>())
-                    .add(usage));
+        .forEach(usage ->
+            topics
+                .computeIfAbsent(
+                    usage.partition().map(TopicPartition::topic), none -> new ArrayList<>())
+                .add(usage));
     return topics.entrySet().stream()
         .map(topic -> new UsageReport.Topic(topic.getKey().orElse(null), topic.getValue()))
         .sorted(Comparator.comparingLong(topic -> -topic.bytes()))

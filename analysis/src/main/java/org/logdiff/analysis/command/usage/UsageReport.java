@@ -69,11 +69,8 @@ public record UsageReport(
       for (DirectoryUsage directory : directories) {
         directory
             .obstacles()
-            .forEach(
-                obstacle ->
-                    byKind
-                        .computeIfAbsent(obstacle.kind(), none -> new ArrayList<>())
-                        .add(directory));
+            .forEach(obstacle ->
+                byKind.computeIfAbsent(obstacle.kind(), none -> new ArrayList<>()).add(directory));
       }
       return byKind.entrySet().stream()
           .map(same -> Reason.of(same.getKey(), same.getValue()))
@@ -98,9 +95,8 @@ public record UsageReport(
         Comparator.comparing(
                 (Reason reason) -> reason.obstacle().kind() != Obstacle.Kind.UNSERVED_RECORDS)
             .thenComparing(reason -> reason.obstacle().kind().isOrdinary())
-            .thenComparing(
-                reason ->
-                    reason.largest().excessBytes() == 0 && reason.obstacle().kind().isOrdinary())
+            .thenComparing(reason ->
+                reason.largest().excessBytes() == 0 && reason.obstacle().kind().isOrdinary())
             .thenComparingLong(reason -> -reason.bytes());
 
     private static Reason of(Obstacle.Kind kind, List<DirectoryUsage> all) {

@@ -81,14 +81,13 @@ public record AffectedTransaction(
     for (Finding finding : EachMarker.in(findings)) {
       of(finding)
           .filter(isWanted)
-          .ifPresent(
-              each ->
-                  distinct.merge(
-                      each.records.isEmpty()
-                          ? finding.fingerprint()
-                          : Arrays.asList(each.producerId, each.records),
-                      each,
-                      AffectedTransaction::and));
+          .ifPresent(each ->
+              distinct.merge(
+                  each.records.isEmpty()
+                      ? finding.fingerprint()
+                      : Arrays.asList(each.producerId, each.records),
+                  each,
+                  AffectedTransaction::and));
     }
     return List.copyOf(distinct.values());
   }

@@ -78,15 +78,14 @@ public final class Aliases {
     String node = Fingerprint.node(Optional.ofNullable(copy.broker().nodeId()), copy.name());
     return EachMarker.in(partition.findings()).stream()
         .filter(each -> isMarker(each) && source.name().equals(each.replica()))
-        .map(
-            each ->
-                Fingerprint.of(
-                    each.kind(),
-                    partition.partition(),
-                    partition.topicId(),
-                    node,
-                    null,
-                    firstOffset(each)));
+        .map(each ->
+            Fingerprint.of(
+                each.kind(),
+                partition.partition(),
+                partition.topicId(),
+                node,
+                null,
+                firstOffset(each)));
   }
 
   /** By replica, for those findings of a partition that are lost markers. */
@@ -168,11 +167,10 @@ public final class Aliases {
         givenSums.add(MarkerSums.sum(each));
       } else {
         guessed(each)
-            .ifPresent(
-                group -> {
-                  muted.or(group);
-                  otherSums.add(sum(group));
-                });
+            .ifPresent(group -> {
+              muted.or(group);
+              otherSums.add(sum(group));
+            });
       }
     }
     if (!givenSums.isEmpty()) {

@@ -178,14 +178,11 @@ public final class Assessment {
     Silence silence = silence();
     return silence.exists()
         && sources.stream()
-            .anyMatch(
-                source ->
-                    replicas.stream()
-                        .filter(other -> !sources.contains(other))
-                        .anyMatch(
-                            other ->
-                                silence.separates(
-                                    replicas.indexOf(source), replicas.indexOf(other))));
+            .anyMatch(source ->
+                replicas.stream()
+                    .filter(other -> !sources.contains(other))
+                    .anyMatch(other ->
+                        silence.separates(replicas.indexOf(source), replicas.indexOf(other))));
   }
 
   /** In a topic that is not compacted, no cleaner can have removed a record that is absent. */
@@ -255,11 +252,10 @@ public final class Assessment {
         && mayHaveServedDifference()
         && keyRepair
             .map(repair -> allowsRebuild() || !repair.rebuilt().isEmpty())
-            .orElseGet(
-                () ->
-                    !provenSources.isEmpty()
-                        && KeyRepair.differsOnlyInKeys(this)
-                        && doCorrectReplicasDecideKeys());
+            .orElseGet(() ->
+                !provenSources.isEmpty()
+                    && KeyRepair.differsOnlyInKeys(this)
+                    && doCorrectReplicasDecideKeys());
   }
 
   /** Whether a rebuild may leave consumers with keys that only their producer can correct. */
@@ -320,17 +316,15 @@ public final class Assessment {
    */
   public List<AssessedReplica> wrong() {
     return keyRepair
-        .map(
-            repair ->
-                replicas.stream()
-                    .filter(each -> each.lacksSomething() || repair.rebuilt().contains(each))
-                    .filter(each -> !repair.sources().contains(each))
-                    .toList())
-        .orElseGet(
-            () ->
-                replicas.stream()
-                    .filter(each -> each.lacksSomething() || lacksUnlessMiscopied(each))
-                    .toList());
+        .map(repair ->
+            replicas.stream()
+                .filter(each -> each.lacksSomething() || repair.rebuilt().contains(each))
+                .filter(each -> !repair.sources().contains(each))
+                .toList())
+        .orElseGet(() ->
+            replicas.stream()
+                .filter(each -> each.lacksSomething() || lacksUnlessMiscopied(each))
+                .toList());
   }
 
   /** Whether a finding names the replica, although an incomplete copy would explain it too. */
@@ -348,18 +342,15 @@ public final class Assessment {
   public boolean mayBeReadOnWrongFollower() {
     return isCompared()
         && wrong().stream()
-            .filter(
-                each ->
-                    !each.lacksSomething()
-                        || findings().stream()
-                            .anyMatch(
-                                own ->
-                                    each.name().equals(own.replica())
-                                        && !KindMeaning.of(own).isOfReplicaBehind()))
-            .anyMatch(
-                each ->
-                    placement().followerReads().reach(each.broker().nodeId())
-                        != FollowerReads.Answer.NO);
+            .filter(each ->
+                !each.lacksSomething()
+                    || findings().stream()
+                        .anyMatch(own ->
+                            each.name().equals(own.replica())
+                                && !KindMeaning.of(own).isOfReplicaBehind()))
+            .anyMatch(each ->
+                placement().followerReads().reach(each.broker().nodeId())
+                    != FollowerReads.Answer.NO);
   }
 
   /** The sorted names of the replicas in a state. */
@@ -405,10 +396,9 @@ public final class Assessment {
     return isAboutToStart(replica)
         || (placement().leader() >= 0 && placement().isOutOfIsr(replica.broker()))
         || allFindings.stream()
-            .anyMatch(
-                finding ->
-                    replica.name().equals(finding.replica())
-                        && KindMeaning.of(finding).isOfReplicaBehind());
+            .anyMatch(finding ->
+                replica.name().equals(finding.replica())
+                    && KindMeaning.of(finding).isOfReplicaBehind());
   }
 
   /** Those that are reported. */
@@ -469,9 +459,8 @@ public final class Assessment {
   /** Whether a replica lacks values, and must be copied before the others to show why. */
   public boolean mustBeCopiedFirst(AssessedReplica replica) {
     return facts.comparison().notExamined().stream()
-        .anyMatch(
-            note ->
-                note.has(NotExamined.Cause.COPIED_LATER) && replica.name().equals(note.replica()));
+        .anyMatch(note ->
+            note.has(NotExamined.Cause.COPIED_LATER) && replica.name().equals(note.replica()));
   }
 
   /** Whether something was not examined that could change the verdict. */
@@ -545,11 +534,10 @@ public final class Assessment {
     Map<String, String> before = new TreeMap<>();
     Stream.of(ConfigKey.MIN_COMPACTION_LAG_MS, ConfigKey.MAX_COMPACTION_LAG_MS)
         .flatMap(this::settings)
-        .forEach(
-            setting ->
-                Optional.ofNullable(setting.valueToRestore())
-                    .or(() -> CompactionPause.earlier(setting.name(), setting.value()))
-                    .ifPresent(value -> before.put(setting.name(), value)));
+        .forEach(setting ->
+            Optional.ofNullable(setting.valueToRestore())
+                .or(() -> CompactionPause.earlier(setting.name(), setting.value()))
+                .ifPresent(value -> before.put(setting.name(), value)));
     return before;
   }
 

@@ -442,15 +442,14 @@ public final class CopyDoubts {
     Replica replica = replicas.get(number);
     boolean wasRunning = replica.copy().wasRunning();
     return limitsOf(number).merged().stream()
-        .map(
-            baseOffset ->
-                new NotExamined(
-                    replica.name(),
-                    "the indexes of the segment at " + baseOffset,
-                    wasRunning
-                        ? "the log cleaner replaced that segment while its files were copied"
-                        : "they are of a later pass of the log cleaner than its log, as in a copy of a running broker. Give --brokers-were running, or --brokers-were down",
-                    !wasRunning))
+        .map(baseOffset ->
+            new NotExamined(
+                replica.name(),
+                "the indexes of the segment at " + baseOffset,
+                wasRunning
+                    ? "the log cleaner replaced that segment while its files were copied"
+                    : "they are of a later pass of the log cleaner than its log, as in a copy of a running broker. Give --brokers-were running, or --brokers-were down",
+                !wasRunning))
         .toList();
   }
 }

@@ -35,10 +35,9 @@ final class DeletedKeys {
       inQuestion.forEach(key -> index.add(KeyHash.of(key.bytes())));
       // A finding stands for all keys with the same evidence, so they are left out together.
       return deleted.stream()
-          .filter(
-              finding ->
-                  FurtherKeys.keys(List.of(finding)).stream()
-                      .allMatch(key -> index.numberOf(KeyHash.of(key)) < 0))
+          .filter(finding ->
+              FurtherKeys.keys(List.of(finding)).stream()
+                  .allMatch(key -> index.numberOf(KeyHash.of(key)) < 0))
           .toList();
     }
   }

@@ -35,11 +35,9 @@ public final class EachMarker {
               0, own, own.fingerprint(), new FurtherKeys.Stored(own.offset(), () -> own)));
       if (isExample) {
         FurtherKeys.of(example)
-            .forEach(
-                member ->
-                    entries.add(
-                        new ListedFindings.Entry(
-                            0, own, member.fingerprint().get(), member.stored())));
+            .forEach(member ->
+                entries.add(
+                    new ListedFindings.Entry(0, own, member.fingerprint().get(), member.stored())));
       }
     }
     entries.sort(ListedFindings.ORDER);

@@ -70,13 +70,12 @@ public record Election(
         metadata.topic(partition.topic()).filter(each -> each.removed().isEmpty());
     return topic
         .flatMap(any -> metadata.partition(partition))
-        .map(
-            history ->
-                of(
-                    history.last(),
-                    metadata.replicas(new TopicPartition(partition.topic(), 0)),
-                    metadata,
-                    settings(partition, metadata, given)));
+        .map(history ->
+            of(
+                history.last(),
+                metadata.replicas(new TopicPartition(partition.topic(), 0)),
+                metadata,
+                settings(partition, metadata, given)));
   }
 
   private static Election of(
@@ -114,21 +113,20 @@ public record Election(
       TopicPartition partition, ClusterMetadataLog metadata, GivenConfig given) {
     return given
         .described(partition)
-        .map(
-            now ->
-                new Election(
-                    new Rules(
-                        now.replicas(),
-                        false,
-                        1,
-                        1,
-                        allowsUnclean(settings(partition, metadata, given), now.replicas())),
-                    now.leader(),
-                    Set.copyOf(now.isr()),
-                    Set.of(),
-                    NOBODY,
-                    now.leader() == NOBODY ? Set.of() : Set.copyOf(now.isr()),
-                    Way.FROM_ISR_OR_ELR));
+        .map(now ->
+            new Election(
+                new Rules(
+                    now.replicas(),
+                    false,
+                    1,
+                    1,
+                    allowsUnclean(settings(partition, metadata, given), now.replicas())),
+                now.leader(),
+                Set.copyOf(now.isr()),
+                Set.of(),
+                NOBODY,
+                now.leader() == NOBODY ? Set.of() : Set.copyOf(now.isr()),
+                Way.FROM_ISR_OR_ELR));
   }
 
   private static TopicConfiguration settings(
@@ -140,12 +138,11 @@ public record Election(
   /** Any node may be the controller, whose setting counts. */
   private static boolean allowsUnclean(TopicConfiguration settings, List<Integer> nodes) {
     return nodes.stream()
-        .anyMatch(
-            node ->
-                settings
-                    .last(Optional.of(node))
-                    .value(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE)
-                    .asBoolean());
+        .anyMatch(node ->
+            settings
+                .last(Optional.of(node))
+                .value(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE)
+                .asBoolean());
   }
 
   public boolean hasLeader() {

@@ -84,19 +84,18 @@ public record ElectionForecast(
       replica
           .nodeId()
           .filter(known.replicas()::contains)
-          .ifPresent(
-              node ->
-                  logs.put(
-                      node,
-                      new Log(
-                          replica.logEndOffset(),
-                          replica.committedBelow(),
-                          replica.leaderEpochs(),
-                          history.stream()
-                              .filter(event -> event.leader() == node)
-                              .map(PartitionEvent::leaderEpoch)
-                              .collect(Collectors.toSet()),
-                          replica.copy())));
+          .ifPresent(node ->
+              logs.put(
+                  node,
+                  new Log(
+                      replica.logEndOffset(),
+                      replica.committedBelow(),
+                      replica.leaderEpochs(),
+                      history.stream()
+                          .filter(event -> event.leader() == node)
+                          .map(PartitionEvent::leaderEpoch)
+                          .collect(Collectors.toSet()),
+                      replica.copy())));
     }
     Election state = known.elr().isEmpty() ? known : known.afterStops(known.isr());
     return state.hasLeader()
@@ -196,9 +195,8 @@ public record ElectionForecast(
     Log leader = logs.get(elected.leader());
     List<Integer> holders =
         logs.keySet().stream()
-            .filter(
-                node ->
-                    leader != null && keptUntil(logs.get(node), leader) < logs.get(node).endOffset)
+            .filter(node ->
+                leader != null && keptUntil(logs.get(node), leader) < logs.get(node).endOffset)
             .toList();
     if (holders.isEmpty()) {
       return Optional.empty();

@@ -45,11 +45,10 @@ public record ExtraValues(
     List<AssessedReplica> withValues = DifferingValues.holders(replicas, inDoubt);
     List<AssessedReplica> holders =
         replicas.stream()
-            .filter(
-                each ->
-                    withValues.contains(each)
-                        || each.lacksSomething()
-                        || repair.faulty().contains(each))
+            .filter(each ->
+                withValues.contains(each)
+                    || each.lacksSomething()
+                    || repair.faulty().contains(each))
             .toList();
     List<AssessedReplica> sources =
         repair.sources().stream().filter(each -> !holders.contains(each)).toList();

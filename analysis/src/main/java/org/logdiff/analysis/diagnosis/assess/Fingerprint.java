@@ -57,10 +57,8 @@ public final class Fingerprint {
   public static String node(Optional<Integer> nodeId, String name) {
     return nodeId
         .map(id -> "node " + id)
-        .orElseGet(
-            () ->
-                "name "
-                    + (BrokerId.of(name) instanceof BrokerId.Directory own ? own.name() : name));
+        .orElseGet(() ->
+            "name " + (BrokerId.of(name) instanceof BrokerId.Directory own ? own.name() : name));
   }
 
   /** Of a transaction that a broker reports as open although it has ended on another broker. */

@@ -66,20 +66,18 @@ public record FollowerLag(List<PartitionEvent> history) {
   public boolean canFetchAllOf(Replica replica, List<Replica> all) {
     return all.stream()
         .filter(other -> tailOf(other, replica) != Tail.NONE)
-        .allMatch(
-            other ->
-                tailOf(other, replica) == Tail.FETCHED
-                    && other.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
-                    && other.cleanedTo().orElse(0) <= replica.logEndOffset());
+        .allMatch(other ->
+            tailOf(other, replica) == Tail.FETCHED
+                && other.inventory().knows(EvidenceKind.CLEANER_CHECKPOINT)
+                && other.cleanedTo().orElse(0) <= replica.logEndOffset());
   }
 
   private boolean hasStoppedAsLeader(End replica, int epoch) {
     return !replica.copy().mayHaveRun()
         && history.stream()
-            .anyMatch(
-                event ->
-                    event.leaderEpoch() == epoch
-                        && replica.nodeId().equals(Optional.of(event.leader())));
+            .anyMatch(event ->
+                event.leaderEpoch() == epoch
+                    && replica.nodeId().equals(Optional.of(event.leader())));
   }
 
   /**

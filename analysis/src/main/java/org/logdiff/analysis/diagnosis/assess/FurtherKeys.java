@@ -135,13 +135,12 @@ public final class FurtherKeys {
     Set<String> causes = others.stream().map(FindingGroup::cause).collect(Collectors.toSet());
     return LazyList.concat(
         FindingGroup.of(known).stream()
-            .map(
-                group ->
-                    group.count() == group.findings().size()
-                            || group.first().key() == null
-                            || causes.contains(FindingGroup.cause(group.first()))
-                        ? fingerprints(group.findings())
-                        : List.of(group.fingerprint()))
+            .map(group ->
+                group.count() == group.findings().size()
+                        || group.first().key() == null
+                        || causes.contains(FindingGroup.cause(group.first()))
+                    ? fingerprints(group.findings())
+                    : List.of(group.fingerprint()))
             .toList());
   }
 
@@ -198,16 +197,14 @@ public final class FurtherKeys {
     return findings.stream()
         .filter(each -> !of(each).isEmpty())
         .findFirst()
-        .map(
-            example ->
-                example
-                    .detail()
-                    .further()
-                    .groupFingerprints
-                    .computeIfAbsent(
-                        List.of(
-                            count(findings), findings.stream().map(Finding::fingerprint).toList()),
-                        any -> Fingerprint.ofGroup(fingerprints(findings))))
+        .map(example ->
+            example
+                .detail()
+                .further()
+                .groupFingerprints
+                .computeIfAbsent(
+                    List.of(count(findings), findings.stream().map(Finding::fingerprint).toList()),
+                    any -> Fingerprint.ofGroup(fingerprints(findings))))
         .orElseGet(() -> Fingerprint.ofGroup(fingerprints(findings)));
   }
 

@@ -74,18 +74,17 @@ public record Hazard(
   /** The same hazard with the id that its directory should have, if the metadata shows it. */
   public Hazard withTopicId(Optional<KafkaUuid> known) {
     return known
-        .map(
-            id ->
-                new Hazard(
-                    cause,
-                    path,
-                    offsets,
-                    seen + "; the topic id in the metadata is " + id,
-                    details,
-                    restore,
-                    directories,
-                    id.toString(),
-                    invariant))
+        .map(id ->
+            new Hazard(
+                cause,
+                path,
+                offsets,
+                seen + "; the topic id in the metadata is " + id,
+                details,
+                restore,
+                directories,
+                id.toString(),
+                invariant))
         .orElse(this);
   }
 

@@ -45,9 +45,8 @@ final class KeyAgreement {
         .map(source -> some.stream().filter(other -> !differ(source, other)).toList())
         .max(
             Comparator.<List<AssessedReplica>>comparingInt(List::size)
-                .thenComparing(
-                    alike ->
-                        alike.stream().map(AssessedReplica::broker).anyMatch(placement::isLeader)))
+                .thenComparing(alike ->
+                    alike.stream().map(AssessedReplica::broker).anyMatch(placement::isLeader)))
         .orElseThrow();
   }
 }

@@ -74,12 +74,11 @@ public record KeyRepair(
     List<AssessedReplica> faulty =
         partition.replicas().stream()
             .filter(each -> !sources.contains(each))
-            .filter(
-                each ->
-                    needs.get(each).compareTo(Need.REBUILD) >= 0
-                        || (least == Need.NOTHING
-                            && each.is(ReplicaState.WRONG)
-                            && !partition.restsOnSilence(sources)))
+            .filter(each ->
+                needs.get(each).compareTo(Need.REBUILD) >= 0
+                    || (least == Need.NOTHING
+                        && each.is(ReplicaState.WRONG)
+                        && !partition.restsOnSilence(sources)))
             .toList();
     List<AssessedReplica> eligible =
         current.stream()
@@ -138,10 +137,9 @@ public record KeyRepair(
   private static boolean lacksValueOfAllOthers(Assessment partition, AssessedReplica replica) {
     int number = partition.replicas().indexOf(replica);
     return partition.disputes().keys().stream()
-        .anyMatch(
-            key ->
-                IntStream.range(0, partition.replicas().size())
-                    .allMatch(each -> key.hasValueOn(each) == (each != number)));
+        .anyMatch(key ->
+            IntStream.range(0, partition.replicas().size())
+                .allMatch(each -> key.hasValueOn(each) == (each != number)));
   }
 
   /** The sources that are not shown to lack live keys; all sources if each of them does. */
@@ -208,9 +206,8 @@ public record KeyRepair(
             .toList();
     if (partition.disputes().stuck().contains(number)
         || partition.findings().stream()
-            .anyMatch(
-                each ->
-                    replica.name().equals(each.replica()) && KindTable.isFaultOfIndex(each.kind()))
+            .anyMatch(each ->
+                replica.name().equals(each.replica()) && KindTable.isFaultOfIndex(each.kind()))
         || (!own.isEmpty() && (partition.isStopped(replica) || partition.isOutOfSync(replica)))) {
       return Need.REBUILD_FROM_OTHER;
     }
@@ -249,22 +246,20 @@ public record KeyRepair(
             .max()
             .orElse(-1);
     return partition.replicas().stream()
-        .filter(
-            each ->
-                each.logEndOffset() != null
-                    && each.logEndOffset() > lastDifference
-                    && !partition.isStopped(each)
-                    && !partition.isOutOfSync(each))
+        .filter(each ->
+            each.logEndOffset() != null
+                && each.logEndOffset() > lastDifference
+                && !partition.isStopped(each)
+                && !partition.isOutOfSync(each))
         .toList();
   }
 
   private static boolean isExaminedWhole(Assessment partition, AssessedReplica replica) {
     return partition.facts().comparison().notExamined().stream()
-        .noneMatch(
-            note ->
-                replica.name().equals(note.replica())
-                    && note.leavesVerdictOpen()
-                    && !isAboutKeys(note));
+        .noneMatch(note ->
+            replica.name().equals(note.replica())
+                && note.leavesVerdictOpen()
+                && !isAboutKeys(note));
   }
 
   /** Whether a note only leaves open which value of a key is right. */

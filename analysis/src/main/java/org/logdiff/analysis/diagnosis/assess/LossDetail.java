@@ -70,9 +70,8 @@ public record LossDetail(
     /** Those of a finding's lost record, before any assumption narrows them; empty if unknown. */
     public static Optional<Offsets> possibleFor(Finding finding) {
       return Optional.ofNullable(finding.detail().loss().possible())
-          .or(
-              () ->
-                  Optional.ofNullable(of(new CandidateOffsets(finding.candidateOffsets(), false))));
+          .or(() ->
+              Optional.ofNullable(of(new CandidateOffsets(finding.candidateOffsets(), false))));
     }
 
     /** Null if there are no candidates. */
@@ -94,11 +93,9 @@ public record LossDetail(
       return periods.stream().anyMatch(Objects::isNull)
           ? Optional.empty()
           : periods.stream()
-              .reduce(
-                  (one, other) ->
-                      new Period(
-                          Math.min(one.fromMs, other.fromMs),
-                          Math.max(one.untilMs, other.untilMs)));
+              .reduce((one, other) ->
+                  new Period(
+                      Math.min(one.fromMs, other.fromMs), Math.max(one.untilMs, other.untilMs)));
     }
   }
 
@@ -152,10 +149,8 @@ public record LossDetail(
 
   /** From the lowest offset to the highest. */
   public static Optional<OffsetRange> span(Stream<OffsetRange> ranges) {
-    return ranges.reduce(
-        (one, other) ->
-            new OffsetRange(
-                Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
+    return ranges.reduce((one, other) ->
+        new OffsetRange(Math.min(one.first(), other.first()), Math.max(one.last(), other.last())));
   }
 
   public static LossDetail among(CandidateOffsets possible) {
@@ -173,11 +168,10 @@ public record LossDetail(
   }
 
   public LossDetail ledAt(Long firstMs, Long knownMs) {
-    return changed(
-        copy -> {
-          copy.firstLedMs = firstMs;
-          copy.ledMs = knownMs;
-        });
+    return changed(copy -> {
+      copy.firstLedMs = firstMs;
+      copy.ledMs = knownMs;
+    });
   }
 
   public LossDetail with(RemovedValues values) {

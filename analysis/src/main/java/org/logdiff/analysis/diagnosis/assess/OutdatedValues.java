@@ -36,10 +36,9 @@ public final class OutdatedValues {
   /** The findings that the loss of a range on a replica would explain. */
   public static List<Finding> ofLostRange(Assessment partition, AssessedReplica replica) {
     return partition.allFindings().stream()
-        .filter(
-            finding ->
-                faultsOf(finding, replica.name())
-                    .anyMatch(fault -> fault.event() == LifeEvent.LOST_SEGMENT))
+        .filter(finding ->
+            faultsOf(finding, replica.name())
+                .anyMatch(fault -> fault.event() == LifeEvent.LOST_SEGMENT))
         .toList();
   }
 

@@ -105,16 +105,14 @@ public record PartitionImage(
    */
   public boolean mayTruncate() {
     return replicas.stream()
-            .anyMatch(
-                own ->
-                    replicas.stream()
-                        .anyMatch(
-                            other ->
-                                other
-                                    .leaderEpochs()
-                                    .firstAfter(lastEpochOf(own).orElse(-1))
-                                    .filter(next -> next.startOffset() < own.logEndOffset())
-                                    .isPresent()))
+            .anyMatch(own ->
+                replicas.stream()
+                    .anyMatch(other ->
+                        other
+                            .leaderEpochs()
+                            .firstAfter(lastEpochOf(own).orElse(-1))
+                            .filter(next -> next.startOffset() < own.logEndOffset())
+                            .isPresent()))
         || nextElection()
             .filter(next -> !next.isAfterCrash() && !next.shortLeaders(false).isEmpty())
             .isPresent();
@@ -129,9 +127,8 @@ public record PartitionImage(
     Set<Long> ended = new HashSet<>();
     Replica ahead =
         replicas.stream()
-            .filter(
-                other ->
-                    new FollowerLag(history).tailOf(other, replica) == FollowerLag.Tail.FETCHED)
+            .filter(other ->
+                new FollowerLag(history).tailOf(other, replica) == FollowerLag.Tail.FETCHED)
             .max(Comparator.comparingLong(Replica::logEndOffset))
             .orElse(null);
     if (ahead == null) {

@@ -25,9 +25,8 @@ public record PartitionRoles(Optional<Election> stored, Optional<DescribedPartit
       boolean isOnZooKeeper) {
     return new PartitionRoles(
         Election.of(partition, metadata, given)
-            .or(
-                () ->
-                    Election.onZooKeeper(partition, metadata, given).filter(any -> isOnZooKeeper)),
+            .or(() ->
+                Election.onZooKeeper(partition, metadata, given).filter(any -> isOnZooKeeper)),
         reportedIn(given, partition));
   }
 
@@ -75,18 +74,17 @@ public record PartitionRoles(Optional<Election> stored, Optional<DescribedPartit
    * @param node is taken for the last known leader if it can be that; or {@link Election#NOBODY}
    */
   public Optional<Election> asReported(int node) {
-    return reported.map(
-        now ->
-            new Election(
-                rulesOf(now),
-                now.leader(),
-                Set.copyOf(now.isr()),
-                Set.copyOf(now.elr()),
-                now.isr().isEmpty() && (now.elr().isEmpty() || now.elr().contains(node))
-                    ? node
-                    : Election.NOBODY,
-                now.leader() < 0 ? Set.of() : Set.copyOf(now.isr()),
-                Election.Way.FROM_ISR_OR_ELR));
+    return reported.map(now ->
+        new Election(
+            rulesOf(now),
+            now.leader(),
+            Set.copyOf(now.isr()),
+            Set.copyOf(now.elr()),
+            now.isr().isEmpty() && (now.elr().isEmpty() || now.elr().contains(node))
+                ? node
+                : Election.NOBODY,
+            now.leader() < 0 ? Set.of() : Set.copyOf(now.isr()),
+            Election.Way.FROM_ISR_OR_ELR));
   }
 
   /** An ELR, and with it an empty ISR, exists only below the minimum. */

@@ -167,17 +167,16 @@ public record Placement(
     if (events.isEmpty()) {
       return given
           .described(partition)
-          .map(
-              now ->
-                  new Placement(
-                      now.replicas(),
-                      now.isr(),
-                      now.elr(),
-                      now.leader(),
-                      null,
-                      now.atMs(),
-                      Set.copyOf(now.isr()),
-                      Map.of()))
+          .map(now ->
+              new Placement(
+                  now.replicas(),
+                  now.isr(),
+                  now.elr(),
+                  now.leader(),
+                  null,
+                  now.atMs(),
+                  Set.copyOf(now.isr()),
+                  Map.of()))
           .orElse(UNKNOWN);
     }
     Map<Integer, Long> leftIsrMs = new HashMap<>();
@@ -248,13 +247,12 @@ public record Placement(
     Map<Integer, OptionalLong> out = new TreeMap<>();
     replicas.stream()
         .filter(node -> !isr.contains(node))
-        .forEach(
-            node ->
-                out.put(
-                    node,
-                    leftIsrMs.containsKey(node)
-                        ? OptionalLong.of(leftIsrMs.get(node))
-                        : OptionalLong.empty()));
+        .forEach(node ->
+            out.put(
+                node,
+                leftIsrMs.containsKey(node)
+                    ? OptionalLong.of(leftIsrMs.get(node))
+                    : OptionalLong.empty()));
     return out;
   }
 

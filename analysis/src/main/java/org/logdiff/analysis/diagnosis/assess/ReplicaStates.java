@@ -117,13 +117,12 @@ public final class ReplicaStates {
             .filter(Objects::nonNull)
             .reduce(-1L, Math::max);
     return replicas.stream()
-        .map(
-            replica ->
-                new AssessedReplica(
-                    new Broker(replica.name(), replica.nodeId()),
-                    replica.directory(),
-                    replica.logEndOffset(),
-                    statesOf(replica, isCompared, farthest)))
+        .map(replica ->
+            new AssessedReplica(
+                new Broker(replica.name(), replica.nodeId()),
+                replica.directory(),
+                replica.logEndOffset(),
+                statesOf(replica, isCompared, farthest)))
         .toList();
   }
 

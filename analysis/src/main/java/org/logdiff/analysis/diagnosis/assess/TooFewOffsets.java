@@ -39,11 +39,10 @@ public final class TooFewOffsets {
   /** Whether no known event explains how the values of some such keys were lost. */
   public static boolean lackKnownCause(List<Finding> findings) {
     return among(findings)
-        .anyMatch(
-            finding ->
-                losses(finding)
-                    .flatMap(cause -> cause.faults().stream())
-                    .allMatch(fault -> fault.event() == LifeEvent.UNKNOWN));
+        .anyMatch(finding ->
+            losses(finding)
+                .flatMap(cause -> cause.faults().stream())
+                .allMatch(fault -> fault.event() == LifeEvent.UNKNOWN));
   }
 
   private static Stream<Reading> losses(Finding finding) {

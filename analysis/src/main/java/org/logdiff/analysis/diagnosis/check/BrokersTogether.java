@@ -56,9 +56,8 @@ public final class BrokersTogether {
     this.names = names;
     this.brokers = brokers;
     this.ownMetadata = ownMetadata;
-    brokers.forEach(
-        broker ->
-            broker.paths().forEach(logDir -> namesByLogDir.putIfAbsent(logDir, broker.name())));
+    brokers.forEach(broker ->
+        broker.paths().forEach(logDir -> namesByLogDir.putIfAbsent(logDir, broker.name())));
     ClusterMetadataLog latest =
         Collections.max(ownMetadata, Comparator.comparingLong(ClusterMetadataLog::endOffset));
     copies = new BrokerCopies(view, logDirs(), () -> latest);
@@ -139,10 +138,8 @@ public final class BrokersTogether {
   private List<NotExamined> againstCoordinators(ClusterMetadataLog metadata) {
     List<ReplicaSource> open =
         replicas.stream()
-            .filter(
-                job ->
-                    job.isWholeAndSound()
-                        && hasOpenTransaction(job.checked().orElseThrow().replica()))
+            .filter(job ->
+                job.isWholeAndSound() && hasOpenTransaction(job.checked().orElseThrow().replica()))
             .map(ReplicaJob::source)
             .filter(source -> CompletedTransactions.appliesTo(source, metadata))
             .toList();
@@ -150,13 +147,12 @@ public final class BrokersTogether {
         RecordsToServe.check(
             view, logDirs(), open, metadata, request.config(), names, Progress.NONE);
     return open.stream()
-        .flatMap(
-            source ->
-                checked
-                    .get(source.directory())
-                    .contradiction()
-                    .map(each -> each.openNote(source.name()))
-                    .stream())
+        .flatMap(source ->
+            checked
+                .get(source.directory())
+                .contradiction()
+                .map(each -> each.openNote(source.name()))
+                .stream())
         .toList();
   }
 

@@ -102,11 +102,10 @@ public final class Coordinator {
       boolean isDecided =
           judged.stream()
               .map(Outlooks.Judged::outlook)
-              .anyMatch(
-                  each ->
-                      each.data().producerId() == producer.producerId()
-                          && each.waiting() == Outlook.Waiting.DOES_NOT_HELP
-                          && !each.waitsForIsr());
+              .anyMatch(each ->
+                  each.data().producerId() == producer.producerId()
+                      && each.waiting() == Outlook.Waiting.DOES_NOT_HELP
+                      && !each.waitsForIsr());
       if (producer.openFirstOffset() < replica.logStartOffset() && !isDecided) {
         undecided
             .computeIfAbsent(source.directory(), any -> new ArrayList<>())
@@ -141,12 +140,11 @@ public final class Coordinator {
                 || replay.gaps().intersects(producer.openLastOffset(), replica.logEndOffset());
     Set<Long> suspects =
         open.stream()
-            .filter(
-                producer ->
-                    outlooks()
-                            .mayShowHanging(
-                                source.partition(), producer.producerId(), producer.openEpoch())
-                        || mayHaveMissedMarker.test(producer))
+            .filter(producer ->
+                outlooks()
+                        .mayShowHanging(
+                            source.partition(), producer.producerId(), producer.openEpoch())
+                    || mayHaveMissedMarker.test(producer))
             .map(ProducerState::producerId)
             .collect(Collectors.toCollection(HashSet::new));
     // A replica may have missed the marker in a gap, whatever a longer log has later.
@@ -169,17 +167,16 @@ public final class Coordinator {
                 copies.inSyncUntilMs(replica, source.partition(), metadata), source.partition());
     return facts.open().stream()
         .filter(data -> suspects.contains(data.producerId()))
-        .map(
-            data ->
-                outlooks()
-                    .of(
-                        source,
-                        facts,
-                        ShortIsr.of(source.partition(), metadata, GivenConfig.NONE),
-                        LeaderHistory.of(metadata, source.partition(), List.of(source)),
-                        List.of(),
-                        data,
-                        true))
+        .map(data ->
+            outlooks()
+                .of(
+                    source,
+                    facts,
+                    ShortIsr.of(source.partition(), metadata, GivenConfig.NONE),
+                    LeaderHistory.of(metadata, source.partition(), List.of(source)),
+                    List.of(),
+                    data,
+                    true))
         .toList();
   }
 
@@ -254,9 +251,8 @@ public final class Coordinator {
     List<Outlook> open =
         facts.open().stream()
             .filter(data -> asked.contains(data.producerId()))
-            .map(
-                data ->
-                    ofCluster().of(source, facts, shortIsr, history, losses, data, false).outlook())
+            .map(data ->
+                ofCluster().of(source, facts, shortIsr, history, losses, data, false).outlook())
             .toList();
     if (open.stream().anyMatch(each -> !each.lostOnAll().isEmpty())) {
       contradictions.remove(source.directory()); // the log is whole, and never had the marker

@@ -59,12 +59,11 @@ final class EarlierCommits {
             stored.reasoning().stream()
                 .limit(1)
                 .flatMap(step -> COMMIT.matcher(step.statement()).results())
-                .map(
-                    commit ->
-                        new FindingDetail.LostCommit(
-                            group.group(1),
-                            new TopicPartition(commit.group(2), Integer.parseInt(commit.group(3))),
-                            Long.parseLong(commit.group(1))))
+                .map(commit ->
+                    new FindingDetail.LostCommit(
+                        group.group(1),
+                        new TopicPartition(commit.group(2), Integer.parseInt(commit.group(3))),
+                        Long.parseLong(commit.group(1))))
                 .toList());
   }
 }

@@ -112,11 +112,10 @@ final class HangingTransactionCheck implements ReplicaCheck {
     return judged
         .sibling()
         .map(sibling -> sibling.decision().text())
-        .or(
-            () ->
-                judged.entries().stream()
-                    .reduce((earlier, later) -> later)
-                    .map(CoordinatorEntry::statement))
+        .or(() ->
+            judged.entries().stream()
+                .reduce((earlier, later) -> later)
+                .map(CoordinatorEntry::statement))
         .orElse("no given partition of __transaction_state has an entry for the producer");
   }
 }

@@ -145,40 +145,37 @@ public final class LogDirCheckup {
               .get()
               .partitionMetadata()
               .value()
-              .ifPresent(
-                  metadata ->
-                      byTopic
-                          .computeIfAbsent(name.partition().topic(), t -> new TreeMap<>())
-                          .putIfAbsent(metadata.topicId().toString(), name.partition()));
+              .ifPresent(metadata ->
+                  byTopic
+                      .computeIfAbsent(name.partition().topic(), t -> new TreeMap<>())
+                      .putIfAbsent(metadata.topicId().toString(), name.partition()));
         }
       }
     }
-    byTopic.forEach(
-        (topic, ids) -> {
-          if (ids.size() > 1 && TopicIdCheck.judging(metadata, topic).isEmpty()) {
-            FindingDraft draft =
-                new FindingDraft(
-                        context,
-                        FindingKind.TOPIC_ID_MISMATCH,
-                        "partitions of " + Shown.topic(topic) + " have different topic ids")
-                    .about(topic.hashCode())
-                    .derived(
-                        "all partitions of a topic share one id, so one of these belongs to a deleted topic of the same name",
-                        "1")
-                    .effect("the broker refuses to serve the partition with the wrong id");
-            ids.forEach(
-                (id, partition) -> {
-                  draft.observed(Shown.partition(partition) + " has topic id " + id);
-                  draft.exhibit(
-                      logDir.path().resolve(partition.toString()).resolve("partition.metadata"),
-                      0,
-                      0,
-                      null,
-                      "topic id " + id);
-                });
-            drafts.add(draft);
-          }
+    byTopic.forEach((topic, ids) -> {
+      if (ids.size() > 1 && TopicIdCheck.judging(metadata, topic).isEmpty()) {
+        FindingDraft draft =
+            new FindingDraft(
+                    context,
+                    FindingKind.TOPIC_ID_MISMATCH,
+                    "partitions of " + Shown.topic(topic) + " have different topic ids")
+                .about(topic.hashCode())
+                .derived(
+                    "all partitions of a topic share one id, so one of these belongs to a deleted topic of the same name",
+                    "1")
+                .effect("the broker refuses to serve the partition with the wrong id");
+        ids.forEach((id, partition) -> {
+          draft.observed(Shown.partition(partition) + " has topic id " + id);
+          draft.exhibit(
+              logDir.path().resolve(partition.toString()).resolve("partition.metadata"),
+              0,
+              0,
+              null,
+              "topic id " + id);
         });
+        drafts.add(draft);
+      }
+    });
   }
 
   /** One broker has one directory in use for each partition. */
@@ -193,20 +190,18 @@ public final class LogDirCheckup {
         }
       }
     }
-    holders.forEach(
-        (partition, paths) ->
-            DuplicateDirectories.among(view, partition, paths)
-                .ifPresent(
-                    found -> {
-                      if (context
-                          .nodeId()
-                          .filter(node -> copies.hasMovedDuringCopy(partition, node))
-                          .isPresent()) {
-                        notes.add(Copying.noteOnMove(context.name(), partition));
-                      } else {
-                        drafts.add(draftOf(partition, found));
-                      }
-                    }));
+    holders.forEach((partition, paths) ->
+        DuplicateDirectories.among(view, partition, paths)
+            .ifPresent(found -> {
+              if (context
+                  .nodeId()
+                  .filter(node -> copies.hasMovedDuringCopy(partition, node))
+                  .isPresent()) {
+                notes.add(Copying.noteOnMove(context.name(), partition));
+              } else {
+                drafts.add(draftOf(partition, found));
+              }
+            }));
   }
 
   private FindingDraft draftOf(TopicPartition partition, DuplicateDirectories found) {

@@ -139,10 +139,9 @@ final class LostOnAllCheck implements BatchCheck {
       findings.removeIf(finding -> isExplainedBy(loss, finding));
     }
     // No offset is missing after such data, so the longer log has had no marker there either.
-    findings.removeIf(
-        finding ->
-            finding.kind() == FindingKind.LATE_TRANSACTIONAL_DATA
-                && judged.endedAhead().stream().anyMatch(data -> isAbout(data, finding)));
+    findings.removeIf(finding ->
+        finding.kind() == FindingKind.LATE_TRANSACTIONAL_DATA
+            && judged.endedAhead().stream().anyMatch(data -> isAbout(data, finding)));
     Map<Boolean, List<LostOnAll>> isInDoubt =
         judged.losses().stream()
             .collect(Collectors.partitioningBy(loss -> mayHarmOthers(loss, state)));
@@ -162,12 +161,11 @@ final class LostOnAllCheck implements BatchCheck {
             true);
       }
     }
-    findings.replaceAll(
-        finding ->
-            finding.kind() == FindingKind.LOST_END_MARKER
-                    && judged.leaderless().stream().anyMatch(data -> isAbout(data, finding))
-                ? finding.withDetail(it -> it.marker.mayBeLostWithoutLeader = true)
-                : finding);
+    findings.replaceAll(finding ->
+        finding.kind() == FindingKind.LOST_END_MARKER
+                && judged.leaderless().stream().anyMatch(data -> isAbout(data, finding))
+            ? finding.withDetail(it -> it.marker.mayBeLostWithoutLeader = true)
+            : finding);
     new LostOnAllFindings(context.partition(), context.topicId(), List.of(context.replica()))
         .of(isInDoubt.get(false), judged.outlooks())
         .forEach(findings::add);
@@ -196,9 +194,8 @@ final class LostOnAllCheck implements BatchCheck {
     return KindTable.isAboutUnendedData(finding)
         && Long.valueOf(loss.producerId()).equals(finding.producerId())
         && finding.candidateOffsets().stream()
-            .anyMatch(
-                at ->
-                    at.first() >= loss.offsets().first()
-                        && (loss.isOpen() || at.first() < loss.nextMarker().offset()));
+            .anyMatch(at ->
+                at.first() >= loss.offsets().first()
+                    && (loss.isOpen() || at.first() < loss.nextMarker().offset()));
   }
 }

@@ -61,9 +61,8 @@ final class ProducerEpochCheck implements BatchCheck {
     return isLongAgo
         || replica.snapshots().stream()
             .filter(s -> producer.seenOffset() < s.offset() && s.offset() <= batch.baseOffset())
-            .anyMatch(
-                s ->
-                    s.state().producerEntries().stream()
-                        .noneMatch(entry -> entry.producerId() == producer.producerId()));
+            .anyMatch(s ->
+                s.state().producerEntries().stream()
+                    .noneMatch(entry -> entry.producerId() == producer.producerId()));
   }
 }

@@ -32,9 +32,8 @@ public record QuotedCheck(
         .forEach(logDir -> quoted.logDirs.put(logDir.path().toString(), logDir.findings()));
     report.partitions().stream()
         .filter(partition -> partition.replica() != null)
-        .forEach(
-            partition ->
-                quoted.partitions.put(partition.replica().directory().toString(), partition));
+        .forEach(partition ->
+            quoted.partitions.put(partition.replica().directory().toString(), partition));
     return quoted;
   }
 

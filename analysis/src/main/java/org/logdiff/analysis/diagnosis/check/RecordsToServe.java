@@ -42,10 +42,9 @@ public final class RecordsToServe {
     List<ReplicaJob> jobs =
         logs.stream()
             .map(source -> new CheckTarget(source, Optional.empty()))
-            .map(
-                target ->
-                    new ReplicaJob(
-                        view, target, request, coordinator, metadata, Optional.empty(), progress))
+            .map(target ->
+                new ReplicaJob(
+                    view, target, request, coordinator, metadata, Optional.empty(), progress))
             .toList();
     progress.planned(ReplicaJob.STEP, () -> logs.stream().mapToLong(RecordsToServe::bytes).sum());
     WorkThreads.workOff(jobs, request.threads(), ReplicaJob::run);

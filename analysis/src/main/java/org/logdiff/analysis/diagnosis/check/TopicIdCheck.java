@@ -67,14 +67,13 @@ final class TopicIdCheck implements ReplicaCheck {
         .filter(earlier -> earlier.topicId().toString().equals(stored))
         .findFirst()
         .flatMap(TopicHistory::removed)
-        .ifPresent(
-            removed ->
-                draft.observed(
-                    "the metadata shows that the topic with id "
-                        + stored
-                        + " was deleted at offset "
-                        + removed.offset()
-                        + time(removed)));
+        .ifPresent(removed ->
+            draft.observed(
+                "the metadata shows that the topic with id "
+                    + stored
+                    + " was deleted at offset "
+                    + removed.offset()
+                    + time(removed)));
     findings.add(
         draft
             .derived("the directory belongs to an earlier or later topic of the same name", "1")

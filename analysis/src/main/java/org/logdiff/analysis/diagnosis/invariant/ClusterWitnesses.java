@@ -153,9 +153,8 @@ public final class ClusterWitnesses {
   public Optional<Contradiction> unknownTopics(Predicate<Integer> isWanted) {
     return ofUnknown(
         directories.stream()
-            .filter(
-                each ->
-                    isWanted.test(each.node()) && !metadata.topics().isEmpty() && isUnknown(each))
+            .filter(each ->
+                isWanted.test(each.node()) && !metadata.topics().isEmpty() && isUnknown(each))
             .toList());
   }
 
@@ -174,19 +173,18 @@ public final class ClusterWitnesses {
         unknown.stream().map(each -> each.partition().topic()).distinct().sorted().toList();
     return unknown.stream()
         .findFirst()
-        .map(
-            first ->
-                new Contradiction(
-                    Invariant.KNOWN_TOPICS,
-                    metadata.directory().orElseThrow(),
-                    first.path(),
-                    "the metadata log %slacks %s %s, which broker %d holds"
-                        .formatted(
-                            first.isOnZooKeeper() ? "is from a migration, and " : "",
-                            topics.size() == 1 ? "the topic" : "the topics",
-                            Words.some(topics.stream().map(Shown::topic).toList(), NAMED),
-                            first.node()),
-                    false));
+        .map(first ->
+            new Contradiction(
+                Invariant.KNOWN_TOPICS,
+                metadata.directory().orElseThrow(),
+                first.path(),
+                "the metadata log %slacks %s %s, which broker %d holds"
+                    .formatted(
+                        first.isOnZooKeeper() ? "is from a migration, and " : "",
+                        topics.size() == 1 ? "the topic" : "the topics",
+                        Words.some(topics.stream().map(Shown::topic).toList(), NAMED),
+                        first.node()),
+                false));
   }
 
   /**

@@ -161,12 +161,11 @@ public final class ForeignLogs {
     // Replicas that share a copy do not confirm it.
     return leaders
         .whyOfOtherLeaders(replica, historyOf(own))
-        .map(
-            why ->
-                new Suspicion(
-                    new OffsetRange(replica.logStartOffset(), replica.logEndOffset() - 1),
-                    why,
-                    Optional.empty()));
+        .map(why ->
+            new Suspicion(
+                new OffsetRange(replica.logStartOffset(), replica.logEndOffset() - 1),
+                why,
+                Optional.empty()));
   }
 
   private Optional<Suspicion> ofTwins(
@@ -338,9 +337,8 @@ public final class ForeignLogs {
         list(log).stream()
             .flatMap(listing -> listing.segments().stream())
             .filter(segment -> segment.log().sizeBytes() > 0)
-            .forEach(
-                segment ->
-                    logs.computeIfAbsent(segment.baseOffset(), any -> new ArrayList<>()).add(log));
+            .forEach(segment ->
+                logs.computeIfAbsent(segment.baseOffset(), any -> new ArrayList<>()).add(log));
       } catch (IOException e) {
         continue; // UnreadFiles reports it
       }
@@ -355,11 +353,10 @@ public final class ForeignLogs {
         LogDirectory.list(view, logDirs.get(logDir)).stream()
             .flatMap(listing -> listing.partitions().stream())
             .filter(name -> name.state() == PartitionDirectoryName.State.CURRENT)
-            .forEach(
-                name ->
-                    byTopic
-                        .computeIfAbsent(name.partition().topic(), any -> new ArrayList<>())
-                        .add(new Log(name.partition(), logDir.resolve(name.name()))));
+            .forEach(name ->
+                byTopic
+                    .computeIfAbsent(name.partition().topic(), any -> new ArrayList<>())
+                    .add(new Log(name.partition(), logDir.resolve(name.name()))));
       } catch (IOException e) {
         continue;
       }

@@ -31,10 +31,8 @@ enum KeyPlacement {
   static KeyPlacement of(Segment segment, int partitions) throws IOException {
     Set<Bytes> keys = firstKeysOf(segment);
     if (HASHES.stream()
-        .allMatch(
-            hash ->
-                keys.stream().map(key -> hash.applyAsLong(key) % partitions).distinct().count()
-                    > 1)) {
+        .allMatch(hash ->
+            keys.stream().map(key -> hash.applyAsLong(key) % partitions).distinct().count() > 1)) {
       return CHOSEN;
     }
     return keys.size() < LEAST_KEYS ? UNKNOWN : HASHED;

@@ -187,10 +187,9 @@ public final class LeadershipClaims {
     // The broker itself asks for these two changes, so it was running then.
     BrokerEvent alive =
         eventsOf(node).stream()
-            .filter(
-                event ->
-                    event.kind() == BrokerEvent.Kind.UNFENCED
-                        || event.kind() == BrokerEvent.Kind.CONTROLLED_SHUTDOWN)
+            .filter(event ->
+                event.kind() == BrokerEvent.Kind.UNFENCED
+                    || event.kind() == BrokerEvent.Kind.CONTROLLED_SHUTDOWN)
             .reduce((earlier, later) -> later)
             .orElse(null);
     return copiedMs < 0
@@ -290,11 +289,10 @@ public final class LeadershipClaims {
     return history.stream()
         .filter(event -> event.leaderEpoch() > election.leaderEpoch())
         .limit(1)
-        .flatMap(
-            next ->
-                eventsOf(election.leader()).stream()
-                    .filter(event -> event.kind() == BrokerEvent.Kind.REGISTERED)
-                    .filter(event -> event.at().offset() > next.at().offset()))
+        .flatMap(next ->
+            eventsOf(election.leader()).stream()
+                .filter(event -> event.kind() == BrokerEvent.Kind.REGISTERED)
+                .filter(event -> event.at().offset() > next.at().offset()))
         .mapToLong(BrokerEvent::timestampMs)
         .findFirst()
         .orElse(Long.MAX_VALUE);

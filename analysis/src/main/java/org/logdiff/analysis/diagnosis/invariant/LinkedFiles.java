@@ -33,18 +33,17 @@ public final class LinkedFiles {
       directories.subList(0, i).stream()
           .filter(earlier -> isOneDirectory(view, earlier, later))
           .findFirst()
-          .ifPresent(
-              earlier ->
-                  found.add(
-                      new Contradiction(
-                          Invariant.DISTINCT_FILES,
-                          later,
-                          earlier,
-                          Shown.path(earlier)
-                              + " and "
-                              + Shown.path(later)
-                              + " are one directory, by a link or a second mount",
-                          false)));
+          .ifPresent(earlier ->
+              found.add(
+                  new Contradiction(
+                      Invariant.DISTINCT_FILES,
+                      later,
+                      earlier,
+                      Shown.path(earlier)
+                          + " and "
+                          + Shown.path(later)
+                          + " are one directory, by a link or a second mount",
+                      false)));
     }
     return found;
   }
@@ -60,11 +59,10 @@ public final class LinkedFiles {
     for (LogDirectory logDir : logDirs) {
       logDir
           .partitions()
-          .forEach(
-              name ->
-                  byName
-                      .computeIfAbsent(name.name(), any -> new ArrayList<>())
-                      .add(logDir.path().resolve(name.name())));
+          .forEach(name ->
+              byName
+                  .computeIfAbsent(name.name(), any -> new ArrayList<>())
+                  .add(logDir.path().resolve(name.name())));
     }
     return byName.values().stream()
         .flatMap(paths -> amongDirectories(view, paths).stream())
@@ -150,11 +148,10 @@ public final class LinkedFiles {
             .flatMap(Optional::stream)
             // Not every file system identifies its files.
             .filter(file -> !List.of("", "null").contains(file.entry().fileKey()))
-            .forEach(
-                file ->
-                    byFile
-                        .computeIfAbsent(file.entry().fileKey(), any -> new ArrayList<>(1))
-                        .add(file.path()));
+            .forEach(file ->
+                byFile
+                    .computeIfAbsent(file.entry().fileKey(), any -> new ArrayList<>(1))
+                    .add(file.path()));
       }
     }
   }

@@ -113,9 +113,8 @@ public record LogBounds(
   private static boolean claimsMoreThanSegments(Replica replica) {
     return replica.leaderEpochs().entries().stream()
         .map(LeaderEpochs.Entry::startOffset)
-        .anyMatch(
-            start ->
-                start < replica.segments().get(0).baseOffset() || start > replica.logEndOffset());
+        .anyMatch(start ->
+            start < replica.segments().get(0).baseOffset() || start > replica.logEndOffset());
   }
 
   /** Two batches have to contradict the file, because no checksum covers the epoch of one. */
@@ -186,10 +185,9 @@ public record LogBounds(
         log.inSync().stream()
             .filter(other -> claim.kind() == Kind.SNAPSHOT || claim.kind() == Kind.LEADER_EPOCH)
             .filter(other -> other.logEndOffset() == end)
-            .filter(
-                other ->
-                    claimsOf(other, log.partition(), List.of()).stream()
-                        .allMatch(each -> each.offset() <= end))
+            .filter(other ->
+                claimsOf(other, log.partition(), List.of()).stream()
+                    .allMatch(each -> each.offset() <= end))
             .findFirst();
     if (!isClosedHere && agreeing.isEmpty()) {
       return Optional.empty();

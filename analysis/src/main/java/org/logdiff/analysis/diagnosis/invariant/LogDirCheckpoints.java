@@ -100,10 +100,9 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
         && own.logStartOffsets().isPresent()
         && !log.others().isEmpty()
         && log.others().stream()
-            .allMatch(
-                other ->
-                    other.logStartOffset() < start.offset()
-                        && other.leaderEpochs().firstStartOffset().orElse(0) < start.offset());
+            .allMatch(other ->
+                other.logStartOffset() < start.offset()
+                    && other.leaderEpochs().firstStartOffset().orElse(0) < start.offset());
   }
 
   private boolean lists(Optional<OffsetCheckpoint> checkpoint) {
@@ -143,12 +142,10 @@ record LogDirCheckpoints(LogWitnesses log, LeaderEpochs epochs) {
     List<Start> starts = new ArrayList<>();
     for (LogDir other : isUnlisted ? log.otherLogDirs() : List.<LogDir>of()) {
       LogDir.entry(other.logStartOffsets(), log.partition())
-          .ifPresent(
-              offset ->
-                  starts.add(
-                      new Start(
-                          other.path().resolve(OffsetCheckpoint.Kind.LOG_START.fileName()),
-                          offset)));
+          .ifPresent(offset ->
+              starts.add(
+                  new Start(
+                      other.path().resolve(OffsetCheckpoint.Kind.LOG_START.fileName()), offset)));
     }
     long trimmedTo = epochs.firstStartOffset().orElse(-1);
     for (Replica other : log.others()) {

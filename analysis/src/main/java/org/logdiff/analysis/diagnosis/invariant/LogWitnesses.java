@@ -181,14 +181,13 @@ public record LogWitnesses(
   Optional<LogDir> ownLogDir() {
     Path directory = replica.directory().toAbsolutePath().normalize();
     return logDirs.stream()
-        .filter(
-            logDir ->
-                logDir
-                    .path()
-                    .toAbsolutePath()
-                    .normalize()
-                    .resolve(partition.toString())
-                    .equals(directory))
+        .filter(logDir ->
+            logDir
+                .path()
+                .toAbsolutePath()
+                .normalize()
+                .resolve(partition.toString())
+                .equals(directory))
         .findFirst();
   }
 

@@ -42,10 +42,9 @@ record MetadataAge(LogWitnesses log) {
     boolean isMetadataOlder =
         new BatchLocator()
             .holding(replica, replica.logEndOffset() - 1)
-            .filter(
-                batch ->
-                    batch.header().partitionLeaderEpoch() > last.leaderEpoch()
-                        && batch.header().maxTimestamp() <= log.metadata().lastRecordMs())
+            .filter(batch ->
+                batch.header().partitionLeaderEpoch() > last.leaderEpoch()
+                    && batch.header().maxTimestamp() <= log.metadata().lastRecordMs())
             .isEmpty();
     return Optional.of(
         laterEpoch(log.epochsFile(), log.partition(), epoch, last, !isMetadataOlder));

@@ -53,11 +53,10 @@ public final class MisplacedGroups {
     // The command has reported what it cannot read of these partitions.
     placement
         .misplacedIn(new GroupLogs(view, logDirs, new ArrayList<>()))
-        .forEach(
-            (stored, commits) ->
-                findings
-                    .computeIfAbsent(stored.log().toString(), any -> new ArrayList<>())
-                    .add(finding(stored, commits, placement.count())));
+        .forEach((stored, commits) ->
+            findings
+                .computeIfAbsent(stored.log().toString(), any -> new ArrayList<>())
+                .add(finding(stored, commits, placement.count())));
     return findings;
   }
 
@@ -70,26 +69,22 @@ public final class MisplacedGroups {
     Map<Integer, Long> createdMs = new TreeMap<>();
     metadata
         .topic(GroupPlacement.TOPIC)
-        .ifPresent(
-            topic ->
-                topic
-                    .partitions()
-                    .forEach(
-                        (number, history) ->
-                            createdMs.put(number, createdMs(history.events().get(0)))));
+        .ifPresent(topic ->
+            topic
+                .partitions()
+                .forEach((number, history) ->
+                    createdMs.put(number, createdMs(history.events().get(0)))));
     long raisedMs = createdMs.values().stream().reduce(-1L, Math::max);
     long unread =
         createdMs.entrySet().stream()
-            .filter(
-                each ->
-                    each.getValue() < raisedMs
-                        && !given.contains(new TopicPartition(GroupPlacement.TOPIC, each.getKey())))
+            .filter(each ->
+                each.getValue() < raisedMs
+                    && !given.contains(new TopicPartition(GroupPlacement.TOPIC, each.getKey())))
             .count();
     boolean hasRestarted =
         metadata.brokerEvents(nodeId).stream()
-            .anyMatch(
-                event ->
-                    event.kind() == BrokerEvent.Kind.REGISTERED && event.timestampMs() > raisedMs);
+            .anyMatch(event ->
+                event.kind() == BrokerEvent.Kind.REGISTERED && event.timestampMs() > raisedMs);
     return unread == 0 || hasRestarted
         ? Optional.empty()
         : Optional.of(
@@ -159,15 +154,13 @@ public final class MisplacedGroups {
         .detail(
             FindingDetail.ofCommits(
                 commits.entrySet().stream()
-                    .flatMap(
-                        each ->
-                            TopicPartition.parse(each.getKey()).stream()
-                                .map(
-                                    partition ->
-                                        new FindingDetail.LostCommit(
-                                            Shown.group(stored.group()),
-                                            partition,
-                                            each.getValue().offset())))
+                    .flatMap(each ->
+                        TopicPartition.parse(each.getKey()).stream()
+                            .map(partition ->
+                                new FindingDetail.LostCommit(
+                                    Shown.group(stored.group()),
+                                    partition,
+                                    each.getValue().offset())))
                     .toList()))
         .build();
   }

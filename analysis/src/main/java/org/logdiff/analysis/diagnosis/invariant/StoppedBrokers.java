@@ -106,12 +106,10 @@ public final class StoppedBrokers {
     leaders = new LeadershipClaims(metadata);
     allLogDirs = List.copyOf(namesByLogDir.keySet());
     Map<String, Broker> byName = new HashMap<>();
-    namesByLogDir.forEach(
-        (path, name) ->
-            list(path)
-                .ifPresent(
-                    listing ->
-                        add(listing, name, byName.computeIfAbsent(name, any -> new Broker()))));
+    namesByLogDir.forEach((path, name) ->
+        list(path)
+            .ifPresent(
+                listing -> add(listing, name, byName.computeIfAbsent(name, any -> new Broker()))));
   }
 
   private Optional<LogDirectory> list(Path logDir) {
@@ -144,10 +142,9 @@ public final class StoppedBrokers {
 
   private List<ReplicaSource> stoppedWith(TopicPartition partition) {
     return sources.getOrDefault(partition, List.of()).stream()
-        .filter(
-            source ->
-                source.logDir().slim().isEmpty()
-                    && copies.settled(source).logDir().copy().wasStoppedCleanly())
+        .filter(source ->
+            source.logDir().slim().isEmpty()
+                && copies.settled(source).logDir().copy().wasStoppedCleanly())
         .toList();
   }
 
@@ -245,10 +242,9 @@ public final class StoppedBrokers {
               metadata,
               brokers()
                   .filter(broker -> broker.logDirs.get(0).slim().isEmpty())
-                  .flatMap(
-                      broker ->
-                          broker.logDirs.get(0).nodeId().stream()
-                              .map(id -> new ClusterWitnesses.Node(id, broker.listings)))
+                  .flatMap(broker ->
+                      broker.logDirs.get(0).nodeId().stream()
+                          .map(id -> new ClusterWitnesses.Node(id, broker.listings)))
                   .toList(),
               1);
     }
@@ -287,9 +283,8 @@ public final class StoppedBrokers {
     for (LogWitnesses log : areConsistent ? logs.stream().limit(1).toList() : logs) {
       if (found.isEmpty()) {
         againstMetadata(log)
-            .ifPresent(
-                each ->
-                    found.add(new Violation(areConsistent ? null : log.replica().name(), each)));
+            .ifPresent(each ->
+                found.add(new Violation(areConsistent ? null : log.replica().name(), each)));
       }
     }
     return found;

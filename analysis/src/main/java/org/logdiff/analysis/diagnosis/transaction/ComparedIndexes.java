@@ -42,17 +42,15 @@ public final class ComparedIndexes {
    * @param entries by the replicas' names. Damaged ones that name no range of offsets are left out
    */
   public ComparedIndexes(Map<String, List<AbortedIn>> entries) {
-    entries.forEach(
-        (replica, own) ->
-            sorted.put(
-                replica,
-                own.stream()
-                    .filter(
-                        each ->
-                            0 <= each.entry().firstOffset()
-                                && each.entry().firstOffset() <= each.entry().lastOffset())
-                    .sorted(BY_ABORT)
-                    .toList()));
+    entries.forEach((replica, own) ->
+        sorted.put(
+            replica,
+            own.stream()
+                .filter(each ->
+                    0 <= each.entry().firstOffset()
+                        && each.entry().firstOffset() <= each.entry().lastOffset())
+                .sorted(BY_ABORT)
+                .toList()));
   }
 
   /**
@@ -74,19 +72,17 @@ public final class ComparedIndexes {
       return List.of();
     }
     List<Row> rows = new ArrayList<>();
-    sorted.forEach(
-        (replica, own) -> {
-          List<Row> found =
-              aborts.stream()
-                  .map(
-                      abort ->
-                          firstEndingFrom(own, producerId, abort)
-                              .filter(each -> each.entry().lastOffset() == abort))
-                  .filter(Optional::isPresent)
-                  .map(each -> new Row(replica, each))
-                  .toList();
-          rows.addAll(found.isEmpty() ? List.of(new Row(replica, Optional.empty())) : found);
-        });
+    sorted.forEach((replica, own) -> {
+      List<Row> found =
+          aborts.stream()
+              .map(abort ->
+                  firstEndingFrom(own, producerId, abort)
+                      .filter(each -> each.entry().lastOffset() == abort))
+              .filter(Optional::isPresent)
+              .map(each -> new Row(replica, each))
+              .toList();
+      rows.addAll(found.isEmpty() ? List.of(new Row(replica, Optional.empty())) : found);
+    });
     return List.copyOf(rows);
   }
 

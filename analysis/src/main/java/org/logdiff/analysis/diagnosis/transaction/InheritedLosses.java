@@ -315,10 +315,9 @@ public final class InheritedLosses {
   private boolean beginsLaterElsewhere(OpenAtLogEnd transaction) {
     return openByProducer.stream()
         .flatMap(each -> each.of(transaction.producerId()).stream())
-        .anyMatch(
-            other ->
-                other.firstOffset() > transaction.firstOffset()
-                    && other.firstOffset() <= transaction.lastOffset());
+        .anyMatch(other ->
+            other.firstOffset() > transaction.firstOffset()
+                && other.firstOffset() <= transaction.lastOffset());
   }
 
   /**
@@ -399,27 +398,25 @@ public final class InheritedLosses {
     boolean mayStillCome =
         places.stream()
             .filter(place -> place.last() >= ranges.get(r).end())
-            .anyMatch(
-                place ->
-                    ranges.stream().anyMatch(range -> range.mayHide(place.first(), place.last())));
+            .anyMatch(place ->
+                ranges.stream().anyMatch(range -> range.mayHide(place.first(), place.last())));
     if (places.isEmpty() || mayStillCome) {
       return false;
     }
     fate(r, transaction.producerId(), places.get(0).first(), places.get(places.size() - 1).last())
         .map(told)
-        .map(
-            fate ->
-                new InheritedLoss(
-                    r,
-                    transaction,
-                    witness.replica(),
-                    witness.proof(),
-                    end.orElse(null),
-                    witness.snapshot(),
-                    witness.coordinator(),
-                    gaps.isEmpty() && end.isPresent(),
-                    new CandidateOffsets(places, gaps.isCut()),
-                    fate))
+        .map(fate ->
+            new InheritedLoss(
+                r,
+                transaction,
+                witness.replica(),
+                witness.proof(),
+                end.orElse(null),
+                witness.snapshot(),
+                witness.coordinator(),
+                gaps.isEmpty() && end.isPresent(),
+                new CandidateOffsets(places, gaps.isCut()),
+                fate))
         .ifPresent(losses::add);
     return true;
   }
@@ -525,10 +522,9 @@ public final class InheritedLosses {
     boolean isRemoved =
         eventsOf.get(transaction.producerId()).stream()
             .filter(event -> (event.mask() & 1 << s) != 0)
-            .noneMatch(
-                event ->
-                    event.firstOffset() <= transaction.lastOffset()
-                        && event.lastOffset() >= transaction.firstOffset());
+            .noneMatch(event ->
+                event.firstOffset() <= transaction.lastOffset()
+                    && event.lastOffset() >= transaction.firstOffset());
     return isRemoved
         || (transaction.lastOffset() < replica.logStartOffset()
             && replica.snapshotAtStart().isPresent());

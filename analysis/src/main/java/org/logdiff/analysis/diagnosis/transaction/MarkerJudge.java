@@ -296,10 +296,9 @@ public final class MarkerJudge {
         return null;
       }
       if (ranges.stream()
-          .anyMatch(
-              range ->
-                  candidates.ranges().stream()
-                      .anyMatch(gap -> range.mayHide(gap.first(), gap.last())))) {
+          .anyMatch(range ->
+              candidates.ranges().stream()
+                  .anyMatch(gap -> range.mayHide(gap.first(), gap.last())))) {
         // It may be there still, in what is damaged or was not copied.
         return new MarkerLoss(
             MarkerCase.HIDDEN_BY_DAMAGE, q, witness, transaction, part, candidates, false);
@@ -328,14 +327,11 @@ public final class MarkerJudge {
   /** Where another replica has another batch, damage hides no end. */
   private boolean mayHideEnd(int q, long after, long before) {
     return ranges.get(q).unknown().stream()
-        .anyMatch(
-            hidden ->
-                !ledger
-                    .gapsBetween(
-                        Math.max(after, hidden.first() - 1),
-                        Math.min(before - 1, hidden.last()) + 1,
-                        1)
-                    .isEmpty());
+        .anyMatch(hidden ->
+            !ledger
+                .gapsBetween(
+                    Math.max(after, hidden.first() - 1), Math.min(before - 1, hidden.last()) + 1, 1)
+                .isEmpty());
   }
 
   private long highestEnd() {

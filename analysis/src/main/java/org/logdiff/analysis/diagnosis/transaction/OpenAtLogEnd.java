@@ -50,10 +50,8 @@ public record OpenAtLogEnd(
    */
   static List<OpenAtLogEnd> untilNextStart(Replica replica) {
     return replica.snapshots().stream()
-        .filter(
-            snapshot ->
-                snapshot.offset() == replica.logStartOffset()
-                    && replica.snapshotAtStart().isEmpty())
+        .filter(snapshot ->
+            snapshot.offset() == replica.logStartOffset() && replica.snapshotAtStart().isEmpty())
         .flatMap(snapshot -> snapshot.state().producerEntries().stream())
         .filter(ProducerEntry::hasOpenTransaction)
         .map(OpenAtLogEnd::of)

@@ -104,10 +104,9 @@ public final class PendingEntries {
     return replica
         .snapshotAtStart()
         .filter(snapshot -> dataOffset < snapshot.offset())
-        .filter(
-            snapshot ->
-                snapshot.entries().of(producerId).stream()
-                    .noneMatch(entry -> entry.hasOpenTransaction()))
+        .filter(snapshot ->
+            snapshot.entries().of(producerId).stream()
+                .noneMatch(entry -> entry.hasOpenTransaction()))
         .isPresent();
   }
 

@@ -27,9 +27,8 @@ public final class ProducerProtocol {
   /** Whether a producer's last batches show protocol 2 at an epoch. */
   public static boolean isProtocol2In(List<ProducerBatch> batches, int epoch) {
     ProducerProtocol protocol = new ProducerProtocol();
-    batches.forEach(
-        each ->
-            protocol.add(each.epoch(), each.isData(), each.type() == ProducerBatch.Type.COMMIT));
+    batches.forEach(each ->
+        protocol.add(each.epoch(), each.isData(), each.type() == ProducerBatch.Type.COMMIT));
     return protocol.isProtocol2(epoch);
   }
 

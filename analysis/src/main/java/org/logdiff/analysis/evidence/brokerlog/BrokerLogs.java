@@ -125,12 +125,11 @@ public final class BrokerLogs {
     }
     message
         .node()
-        .ifPresent(
-            node -> {
-              nodeOfFile.merge(file, node, (one, other) -> one.equals(other) ? one : SEVERAL);
-              nodeOfFolder.merge(
-                  folders.get(file), node, (one, other) -> one.equals(other) ? one : SEVERAL);
-            });
+        .ifPresent(node -> {
+          nodeOfFile.merge(file, node, (one, other) -> one.equals(other) ? one : SEVERAL);
+          nodeOfFolder.merge(
+              folders.get(file), node, (one, other) -> one.equals(other) ? one : SEVERAL);
+        });
     store.add(
         message.subject(),
         new Stored(
@@ -211,18 +210,17 @@ public final class BrokerLogs {
     for (String subject : store.subjects()) {
       TopicPartition.parse(subject)
           .filter(isWanted)
-          .ifPresent(
-              partition ->
-                  subjects.addAll(
-                      List.of(
-                          subject,
-                          passesOf(subject),
-                          deletionsOf(subject),
-                          skipsOf(subject),
-                          truncationsOf(subject),
-                          settingsOf(partition.topic()),
-                          BROKER_SETTINGS,
-                          CLUSTER_IDS)));
+          .ifPresent(partition ->
+              subjects.addAll(
+                  List.of(
+                      subject,
+                      passesOf(subject),
+                      deletionsOf(subject),
+                      skipsOf(subject),
+                      truncationsOf(subject),
+                      settingsOf(partition.topic()),
+                      BROKER_SETTINGS,
+                      CLUSTER_IDS)));
     }
     for (String subject : subjects) {
       about(subject).forEach(action);

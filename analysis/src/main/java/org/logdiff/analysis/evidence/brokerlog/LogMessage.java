@@ -207,14 +207,13 @@ public final class LogMessage {
   /** A list of node ids, in ascending order. */
   public Optional<List<Integer>> nodes(String name) {
     return text(name)
-        .map(
-            list ->
-                (list.contains("brokerId") ? BROKER_ID : NUMBER)
-                    .matcher(list)
-                    .results()
-                    .map(id -> Integer.valueOf(id.group(1)))
-                    .sorted()
-                    .toList());
+        .map(list ->
+            (list.contains("brokerId") ? BROKER_ID : NUMBER)
+                .matcher(list)
+                .results()
+                .map(id -> Integer.valueOf(id.group(1)))
+                .sorted()
+                .toList());
   }
 
   /**

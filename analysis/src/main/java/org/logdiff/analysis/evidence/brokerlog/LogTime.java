@@ -54,13 +54,12 @@ public record LogTime(long ms, boolean hasZone) {
   /** From left to right. A line can have the broker's own time and those of log collectors. */
   static List<LogTime> allIn(String text) {
     Map<Integer, LogTime> found = new TreeMap<>();
-    FORMS.forEach(
-        (form, dates) -> {
-          for (Matcher time = form.matcher(text); time.find(); ) {
-            int start = time.start();
-            parse(time, dates).ifPresent(parsed -> found.put(start, parsed));
-          }
-        });
+    FORMS.forEach((form, dates) -> {
+      for (Matcher time = form.matcher(text); time.find(); ) {
+        int start = time.start();
+        parse(time, dates).ifPresent(parsed -> found.put(start, parsed));
+      }
+    });
     Matcher number = SINCE_1970.matcher(text);
     if (found.isEmpty() && number.find()) {
       found.put(

@@ -66,10 +66,8 @@ final class TimeZones {
       Map<Integer, TreeMap<Long, Long>> some,
       int nodeOfFile,
       Map<Integer, TreeMap<Long, Long>> all) {
-    some.forEach(
-        (node, offsets) ->
-            all.computeIfAbsent(node < 0 ? nodeOfFile : node, any -> new TreeMap<>())
-                .putAll(offsets));
+    some.forEach((node, offsets) ->
+        all.computeIfAbsent(node < 0 ? nodeOfFile : node, any -> new TreeMap<>()).putAll(offsets));
   }
 
   /** The same time if it is null, has a zone, or is of an unknown zone. */

@@ -38,11 +38,10 @@ public final class UsualLogFolders {
       return own != null
           && own.isDirectory()
           && view.list(folder).stream()
-              .anyMatch(
-                  entry ->
-                      entry.isDirectory()
-                          ? depth > 1 && hasTextLogs(view, entry.path(), depth - 1)
-                          : TEXT_LOG.matcher(entry.name()).matches());
+              .anyMatch(entry ->
+                  entry.isDirectory()
+                      ? depth > 1 && hasTextLogs(view, entry.path(), depth - 1)
+                      : TEXT_LOG.matcher(entry.name()).matches());
     } catch (IOException e) {
       return false; // it was not given, so it need not be readable
     }

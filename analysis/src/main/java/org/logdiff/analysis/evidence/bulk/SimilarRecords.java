@@ -125,10 +125,8 @@ public final class SimilarRecords<T extends Record> {
     public Object apply(int index) {
       if (decoded == null) {
         decoded =
-            new WeaklyKept<>(
-                () ->
-                    source.store.readElements(
-                        size, like, new Block(source.bytes.get()).skip(start)));
+            new WeaklyKept<>(() ->
+                source.store.readElements(size, like, new Block(source.bytes.get()).skip(start)));
       }
       return decoded.get().get(index);
     }

@@ -109,15 +109,13 @@ final class ConfigText {
       read.listing.note().ifPresent(read.notes::add);
       read.placeLoose();
     }
-    read.settings.forEach(
-        (scope, values) ->
-            values
-                .entrySet()
-                .removeIf(
-                    setting ->
-                        !read.counts(scope, setting.getKey())
-                            || (setting.getValue().equals("null")
-                                && !NodeFile.OF_FOLLOWER_READS.contains(setting.getKey()))));
+    read.settings.forEach((scope, values) ->
+        values
+            .entrySet()
+            .removeIf(setting ->
+                !read.counts(scope, setting.getKey())
+                    || (setting.getValue().equals("null")
+                        && !NodeFile.OF_FOLLOWER_READS.contains(setting.getKey()))));
     if (read.settings.isEmpty() && read.listing.partitions().isEmpty()) {
       throw new InvalidConfigException(
           "has no setting that logdiff uses, such as cleanup.policy=compact"
@@ -161,11 +159,10 @@ final class ConfigText {
     Map<String, Map<Integer, DescribedPartition>> partitions = new LinkedHashMap<>();
     listing
         .partitions()
-        .forEach(
-            (name, described) ->
-                partitions
-                    .computeIfAbsent(name.topic(), any -> new LinkedHashMap<>())
-                    .put(name.partition(), described));
+        .forEach((name, described) ->
+            partitions
+                .computeIfAbsent(name.topic(), any -> new LinkedHashMap<>())
+                .put(name.partition(), described));
     return new GivenText(
         settings, partitions, topicIds, listing.partitionCounts(), clusterId, isOfKafkaTopics);
   }
@@ -261,18 +258,17 @@ final class ConfigText {
         GivenValue.plain(loose.getOrDefault("node.id", loose.getOrDefault("broker.id", "")));
     ConfigScope file = new ConfigScope(Level.BROKER_FILE, nodeId.matches("\\d+") ? nodeId : "");
     boolean isBrokerFile = OF_BROKER_FILE.stream().anyMatch(loose::containsKey);
-    loose.forEach(
-        (name, value) -> {
-          Optional<ConfigKey> key = ConfigKey.named(name);
-          if (isBrokerFile || name.equals(NodeFile.REPLICA_SELECTOR)) {
-            of(file).put(name, value);
-          } else if (key.isPresent()) {
-            of(key.get().brokerNames().contains(name) ? file : ConfigScope.all(Level.TOPIC))
-                .put(name, value);
-          } else {
-            noteNearMiss(name);
-          }
-        });
+    loose.forEach((name, value) -> {
+      Optional<ConfigKey> key = ConfigKey.named(name);
+      if (isBrokerFile || name.equals(NodeFile.REPLICA_SELECTOR)) {
+        of(file).put(name, value);
+      } else if (key.isPresent()) {
+        of(key.get().brokerNames().contains(name) ? file : ConfigScope.all(Level.TOPIC))
+            .put(name, value);
+      } else {
+        noteNearMiss(name);
+      }
+    });
   }
 
   /** Whether Kafka reads a name in that place. */

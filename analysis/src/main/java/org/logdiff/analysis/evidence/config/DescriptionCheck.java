@@ -47,11 +47,8 @@ final class DescriptionCheck {
         differences.stream()
             .filter(ForeignDescription::hasOtherId) // other topics
             .findFirst()
-            .or(
-                () ->
-                    differences.stream()
-                        .filter(any -> !hasFittingTopic)
-                        .findFirst()); // no topic fits
+            .or(() ->
+                differences.stream().filter(any -> !hasFittingTopic).findFirst()); // no topic fits
     return hasSameId || first.isEmpty() ? differences : List.of(first.get().forWholeText());
   }
 
@@ -90,15 +87,14 @@ final class DescriptionCheck {
     return replica
         .nodeId()
         .filter(node -> described != null && !described.replicas().contains(node))
-        .map(
-            node ->
-                difference(
-                    Sign.REPLICAS,
-                    topic,
-                    described.replicas().stream()
-                        .map(Object::toString)
-                        .collect(Collectors.joining(", ")),
-                    node.toString()));
+        .map(node ->
+            difference(
+                Sign.REPLICAS,
+                topic,
+                described.replicas().stream()
+                    .map(Object::toString)
+                    .collect(Collectors.joining(", ")),
+                node.toString()));
   }
 
   private ForeignDescription difference(Sign sign, String topic, String described, String found) {

@@ -130,14 +130,13 @@ public final class GivenConfig implements Serializable {
     for (Map.Entry<String, Map<ConfigKey, ConfigValue>> topic : byTopic.entrySet()) {
       given.override(topic.getKey(), topic.getValue());
     }
-    values.forEach(
-        (key, value) -> {
-          boolean isOwnName =
-              value.setAs().equals(key.kafkaName()) || key.topicNames().contains(value.setAs());
-          given
-              .of(ConfigScope.all(isOwnName ? Level.OVERRIDE : Level.BROKER_PAIR))
-              .put(value.setAs(), value.text());
-        });
+    values.forEach((key, value) -> {
+      boolean isOwnName =
+          value.setAs().equals(key.kafkaName()) || key.topicNames().contains(value.setAs());
+      given
+          .of(ConfigScope.all(isOwnName ? Level.OVERRIDE : Level.BROKER_PAIR))
+          .put(value.setAs(), value.text());
+    });
     for (String text : texts) {
       ConfigText read = ConfigText.read(text);
       given.add(read.content());
@@ -195,10 +194,8 @@ public final class GivenConfig implements Serializable {
       all.observed =
           partition ->
               observed(partition)
-                  .flatMap(
-                      history ->
-                          Optional.ofNullable(cluster.partitions().get(partition))
-                              .map(history::then));
+                  .flatMap(history ->
+                      Optional.ofNullable(cluster.partitions().get(partition)).map(history::then));
     }
     all.areBrokersOfStrimzi =
         cluster.manifests().stream()
@@ -206,16 +203,15 @@ public final class GivenConfig implements Serializable {
     cluster.manifests().forEach(all::add);
     cluster
         .partitions()
-        .forEach(
-            (name, now) ->
-                all.partitions.put(
-                    name.toString(),
-                    new DescribedPartition(
-                        now.leader(),
-                        now.replicas(),
-                        now.isr(),
-                        Objects.requireNonNullElse(now.elr(), List.of()),
-                        now.describedAtMs())));
+        .forEach((name, now) ->
+            all.partitions.put(
+                name.toString(),
+                new DescribedPartition(
+                    now.leader(),
+                    now.replicas(),
+                    now.isr(),
+                    Objects.requireNonNullElse(now.elr(), List.of()),
+                    now.describedAtMs())));
     return all;
   }
 
@@ -315,24 +311,20 @@ public final class GivenConfig implements Serializable {
     }
     manifest
         .topics()
-        .forEach(
-            (topic, values) -> {
-              ConfigScope own = ConfigScope.topic(topic);
-              reported.add(own);
-              of(own).clear();
-              for (ConfigKey key : ConfigKey.values()) {
-                for (String name : key.topicNames()) {
-                  report(own, key, name, values.own().get(name));
-                }
-                if (key.isOfTopic() && !key.brokerNames().isEmpty()) {
-                  report(
-                      broker,
-                      key,
-                      key.brokerNames().get(0),
-                      values.inherited().get(key.kafkaName()));
-                }
-              }
-            });
+        .forEach((topic, values) -> {
+          ConfigScope own = ConfigScope.topic(topic);
+          reported.add(own);
+          of(own).clear();
+          for (ConfigKey key : ConfigKey.values()) {
+            for (String name : key.topicNames()) {
+              report(own, key, name, values.own().get(name));
+            }
+            if (key.isOfTopic() && !key.brokerNames().isEmpty()) {
+              report(
+                  broker, key, key.brokerNames().get(0), values.inherited().get(key.kafkaName()));
+            }
+          }
+        });
   }
 
   private void report(ConfigScope scope, ConfigKey key, String name, String value) {
@@ -370,12 +362,9 @@ public final class GivenConfig implements Serializable {
       }
     }
     text.partitions()
-        .forEach(
-            (topic, all) ->
-                all.forEach(
-                    (number, partition) ->
-                        partitions.putIfAbsent(
-                            new TopicPartition(topic, number).toString(), partition)));
+        .forEach((topic, all) ->
+            all.forEach((number, partition) ->
+                partitions.putIfAbsent(new TopicPartition(topic, number).toString(), partition)));
     if (text.isOfKafkaTopics()) {
       ofStrimzi.addAll(text.settings().keySet());
     }
@@ -517,9 +506,8 @@ public final class GivenConfig implements Serializable {
   /** A broker's rack, which is "" for none; empty if unknown. No other broker's file counts. */
   public Optional<String> rack(int nodeId) {
     return Stream.of(Level.DYNAMIC_BROKER, Level.BROKER_FILE)
-        .map(
-            level ->
-                settings.getOrDefault(new ConfigScope(level, Integer.toString(nodeId)), Map.of()))
+        .map(level ->
+            settings.getOrDefault(new ConfigScope(level, Integer.toString(nodeId)), Map.of()))
         .flatMap(values -> new NodeFile(values).known(NodeFile.RACK).stream())
         .findFirst();
   }

@@ -39,10 +39,9 @@ record GivenText(
     Map<ConfigScope, Map<String, String>> others = new LinkedHashMap<>(settings);
     others
         .keySet()
-        .removeIf(
-            scope ->
-                (scope.level() == Level.TOPIC || scope.level() == Level.INHERITED)
-                    && topics.contains(scope.resource()));
+        .removeIf(scope ->
+            (scope.level() == Level.TOPIC || scope.level() == Level.INHERITED)
+                && topics.contains(scope.resource()));
     return new GivenText(
         others,
         without(partitions, topics),

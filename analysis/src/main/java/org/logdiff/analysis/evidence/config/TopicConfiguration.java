@@ -230,11 +230,10 @@ public final class TopicConfiguration {
   public Optional<ConfigValue> shownByBroker(ConfigKey key, int nodeId) {
     Optional<Integer> node = Optional.of(nodeId);
     return ofBroker(key, node, FROM_EVER)
-        .or(
-            () ->
-                given
-                    .fileOf(node)
-                    .map(file -> ConfigValue.of(key, key.defaultText(), ConfigOrigin.DEFAULT)))
+        .or(() ->
+            given
+                .fileOf(node)
+                .map(file -> ConfigValue.of(key, key.defaultText(), ConfigOrigin.DEFAULT)))
         .filter(value -> value.origin() == ConfigOrigin.REPORTED || !given.isFileOfOtherNode(node));
   }
 
@@ -261,15 +260,12 @@ public final class TopicConfiguration {
   public Optional<String> valueToRestore(ConfigKey key) {
     List<ConfigSetting> unpaused =
         ofTopic.stream()
-            .filter(
-                change ->
-                    !CompactionPause.isPause(change.name(), change.value().orElse("").strip()))
+            .filter(change ->
+                !CompactionPause.isPause(change.name(), change.value().orElse("").strip()))
             .toList();
     return lastOf(key, unpaused, ConfigSetting.Source.TOPIC, null, key.kafkaName(), AT_THE_END)
-        .or(
-            () ->
-                described(key)
-                    .filter(value -> !CompactionPause.isPause(value.setAs(), value.text())))
+        .or(() ->
+            described(key).filter(value -> !CompactionPause.isPause(value.setAs(), value.text())))
         .map(ConfigValue::text);
   }
 
@@ -364,11 +360,10 @@ public final class TopicConfiguration {
           value
               .or(() -> lastOf(key, ofBrokers, ConfigSetting.Source.CLUSTER, null, setAs, timeMs))
               .or(() -> given.value(ConfigScope.all(Level.DYNAMIC_BROKER), key, names))
-              .or(
-                  () ->
-                      pair.isPresent()
-                          ? pair.filter(line -> line.setAs().equals(setAs))
-                          : inFile(key, names, nodeId));
+              .or(() ->
+                  pair.isPresent()
+                      ? pair.filter(line -> line.setAs().equals(setAs))
+                      : inFile(key, names, nodeId));
     }
     return value;
   }

@@ -63,10 +63,8 @@ public record FetchManifest(
     return markedNotes != null
         ? markedNotes.stream().map(note -> note.with(MarkedNames::shown)).toList()
         : notes.stream()
-            .map(
-                note ->
-                    note.with(
-                        text -> InternalTopic.of(text).isPresent() ? text : Shown.foreign(text)))
+            .map(note ->
+                note.with(text -> InternalTopic.of(text).isPresent() ? text : Shown.foreign(text)))
             .toList();
   }
 
@@ -124,18 +122,15 @@ public record FetchManifest(
     /** Sentences about unread replicas; brokers with the same reason share one. */
     public static String inWords(Map<Integer, String> unread) {
       Map<String, List<String>> byReason = new LinkedHashMap<>();
-      unread.forEach(
-          (node, why) ->
-              byReason.computeIfAbsent(why, w -> new ArrayList<>()).add(node.toString()));
+      unread.forEach((node, why) ->
+          byReason.computeIfAbsent(why, w -> new ArrayList<>()).add(node.toString()));
       return byReason.entrySet().stream()
-          .map(
-              same ->
-                  (same.getValue().size() > 1 ? "each of brokers " : "broker ")
-                      + String.join(", ", same.getValue())
-                      + " "
-                      + Shown.foreign(
-                          same.getKey(),
-                          "was not read; run logdiff without --redact for the reason"))
+          .map(same ->
+              (same.getValue().size() > 1 ? "each of brokers " : "broker ")
+                  + String.join(", ", same.getValue())
+                  + " "
+                  + Shown.foreign(
+                      same.getKey(), "was not read; run logdiff without --redact for the reason"))
           .collect(Collectors.joining("; "));
     }
   }

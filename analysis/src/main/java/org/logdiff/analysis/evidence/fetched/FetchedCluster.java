@@ -22,9 +22,8 @@ public final class FetchedCluster {
     for (FetchManifest manifest : manifests) {
       manifest
           .partitions()
-          .forEach(
-              (name, described) ->
-                  TopicPartition.parse(name).ifPresent(key -> partitions.put(key, described)));
+          .forEach((name, described) ->
+              TopicPartition.parse(name).ifPresent(key -> partitions.put(key, described)));
     }
   }
 

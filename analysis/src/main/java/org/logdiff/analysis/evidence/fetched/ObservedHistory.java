@@ -95,11 +95,10 @@ public record ObservedHistory(String topicId, List<ObservedPeriod> periods, long
 
   private static boolean beginsPresentAbsence(List<ObservedPeriod> all, int index) {
     return all.get(index).replicas().stream()
-        .anyMatch(
-            node ->
-                !all.get(index - 1).isOutOfSync(node)
-                    && all.subList(index, all.size()).stream()
-                        .allMatch(each -> each.isOutOfSync(node)));
+        .anyMatch(node ->
+            !all.get(index - 1).isOutOfSync(node)
+                && all.subList(index, all.size()).stream()
+                    .allMatch(each -> each.isOutOfSync(node)));
   }
 
   /** With the description that was taken when the replicas had been fetched. */

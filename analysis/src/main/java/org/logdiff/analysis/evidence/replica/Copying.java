@@ -185,17 +185,16 @@ public enum Copying {
     return StatedBrokers.of(replica.view())
         .wereRunning()
         .filter(Boolean::booleanValue)
-        .map(
-            any ->
-                new NotExamined(
-                        replica.name(),
-                        "--brokers-were running",
-                        "it does not explain the short log of this broker, because "
-                            + (copy.wasRunning()
-                                ? "that log is newer than the checkpoint"
-                                : copy.reason().words()),
-                        false)
-                    .withCause(NotExamined.Cause.LEFT_OUT_INPUT));
+        .map(any ->
+            new NotExamined(
+                    replica.name(),
+                    "--brokers-were running",
+                    "it does not explain the short log of this broker, because "
+                        + (copy.wasRunning()
+                            ? "that log is newer than the checkpoint"
+                            : copy.reason().words()),
+                    false)
+                .withCause(NotExamined.Cause.LEFT_OUT_INPUT));
   }
 
   /** For a replica that a copy has twice, or not at all. */

@@ -60,14 +60,13 @@ public final class GivenFiles {
     for (StandIn other : others) {
       other
           .trouble()
-          .forEach(
-              trouble ->
-                  notes.add(
-                      new NotExamined(
-                          replica,
-                          Shown.fileName(other.source()),
-                          Shown.foreign(trouble, "was not unpacked completely"),
-                          true)));
+          .forEach(trouble ->
+              notes.add(
+                  new NotExamined(
+                      replica,
+                      Shown.fileName(other.source()),
+                      Shown.foreign(trouble, "was not unpacked completely"),
+                      true)));
     }
     directory.unrecognised().stream()
         .filter(entry -> !entry.name().equals(SlimCopy.GUARD))
@@ -124,11 +123,10 @@ public final class GivenFiles {
       EvidenceView view, Path nested, Path partition, int levels) {
     try {
       return view.list(nested).stream()
-          .anyMatch(
-              entry ->
-                  entry.isDirectory()
-                      ? levels > 1 && hasOtherSegments(view, entry.path(), partition, levels - 1)
-                      : mayHaveOtherRecords(view, entry, partition));
+          .anyMatch(entry ->
+              entry.isDirectory()
+                  ? levels > 1 && hasOtherSegments(view, entry.path(), partition, levels - 1)
+                  : mayHaveOtherRecords(view, entry, partition));
     } catch (IOException e) {
       return true;
     }

@@ -70,10 +70,9 @@ public record PartitionCopy(
   /** Which of several counts, in words. */
   public static String whichCounts(List<PartitionCopy> copies) {
     return usedLast(copies)
-        .map(
-            copy ->
-                Shown.path(copy.directory())
-                    + " counts: its leader epoch and log end offset show that it was in use last")
+        .map(copy ->
+            Shown.path(copy.directory())
+                + " counts: its leader epoch and log end offset show that it was in use last")
         .orElse(
             areRead(copies)
                 ? "their leader epochs and log ends do not tell which was in use last"

@@ -143,11 +143,10 @@ public record Replica(
 
   /** The same replica, read from other segments or from another offset. */
   public Replica with(List<Segment> otherSegments, long otherLogStartOffset) {
-    return changed(
-        copy -> {
-          copy.segments = otherSegments;
-          copy.logStartOffset = otherLogStartOffset;
-        });
+    return changed(copy -> {
+      copy.segments = otherSegments;
+      copy.logStartOffset = otherLogStartOffset;
+    });
   }
 
   /** Where the log starts if remote storage has offsets below the local start. */

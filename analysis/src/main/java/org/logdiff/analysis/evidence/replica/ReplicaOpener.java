@@ -263,10 +263,9 @@ public final class ReplicaOpener {
     // A segment of which only indexes are there is named already.
     if (SegmentOpener.orphanedBaseOffsets(directory).stream().allMatch(at -> at > firstOffset)) {
       boolean mayBeDeleting = logDir.isInUse() && !isOnlyCompacted;
-      earlier.ifPresent(
-          offsets ->
-              ofAbsentSegments.add(
-                  offsets.note(source.name(), mayBeDeleting && offsets.areRenamedIn(directory))));
+      earlier.ifPresent(offsets ->
+          ofAbsentSegments.add(
+              offsets.note(source.name(), mayBeDeleting && offsets.areRenamedIn(directory))));
     }
     List<Replica.SnapshotAt> snapshots = snapshots(directory, atStart, files, isLean);
     Inventory inventory =
@@ -316,11 +315,10 @@ public final class ReplicaOpener {
     long bytes = segments.stream().mapToLong(Segment::originalBytes).sum();
     return fetched
         .filter(replica -> replica.logBytes() == bytes)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    Shown.path(source.directory())
-                        + " is not as it was fetched; copy the evidence again, or run logdiff collect again"));
+        .orElseThrow(() ->
+            new IOException(
+                Shown.path(source.directory())
+                    + " is not as it was fetched; copy the evidence again, or run logdiff collect again"));
   }
 
   private static Replica describeFetched(
@@ -412,11 +410,10 @@ public final class ReplicaOpener {
   private static LeaderEpochs leaderEpochs(PartitionDirectory directory, SmallFiles files) {
     return files
         .read(directory.path().resolve(LeaderEpochCheckpoint.FILE_NAME), directory::leaderEpochs)
-        .flatMap(
-            file ->
-                file.damages().isEmpty()
-                    ? file.value().map(LeaderEpochs::of)
-                    : Optional.of(LeaderEpochs.DAMAGED))
+        .flatMap(file ->
+            file.damages().isEmpty()
+                ? file.value().map(LeaderEpochs::of)
+                : Optional.of(LeaderEpochs.DAMAGED))
         .orElse(LeaderEpochs.NONE);
   }
 
@@ -430,10 +427,9 @@ public final class ReplicaOpener {
       files
           .whole(file.path(), () -> PartitionDirectory.readProducerSnapshot(directory.view(), file))
           .map(state -> isLean ? onlyOpen(state) : state)
-          .ifPresent(
-              state ->
-                  snapshots.add(
-                      new Replica.SnapshotAt(file.name().offset().orElse(0), file.path(), state)));
+          .ifPresent(state ->
+              snapshots.add(
+                  new Replica.SnapshotAt(file.name().offset().orElse(0), file.path(), state)));
     }
     snapshots.sort(Comparator.comparingLong(Replica.SnapshotAt::offset));
     return snapshots;
@@ -452,14 +448,11 @@ public final class ReplicaOpener {
     for (SegmentFiles segment : atStart.segments()) {
       segment
           .transactionIndex()
-          .flatMap(
-              file ->
-                  files.decoded(
-                      file.path(), () -> PartitionDirectory.readTransactionIndex(view, file)))
-          .ifPresent(
-              index ->
-                  entries.addAll(
-                      Replica.AbortedIn.allOf(segment.transactionIndex().get().path(), index)));
+          .flatMap(file ->
+              files.decoded(file.path(), () -> PartitionDirectory.readTransactionIndex(view, file)))
+          .ifPresent(index ->
+              entries.addAll(
+                  Replica.AbortedIn.allOf(segment.transactionIndex().get().path(), index)));
     }
     return entries;
   }

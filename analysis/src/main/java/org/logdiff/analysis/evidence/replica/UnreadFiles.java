@@ -91,14 +91,13 @@ public final class UnreadFiles {
 
   private Stream<Failure> unnamed(Collection<String> failures, Collection<NotExamined> notes) {
     return all()
-        .filter(
-            each -> {
-              String name = Shown.path(each.path()) + ": ";
-              return Stream.concat(
-                      failures.stream(),
-                      notes.stream().filter(NotExamined::leavesVerdictOpen).map(NotExamined::why))
-                  .noneMatch(message -> message.contains(name));
-            });
+        .filter(each -> {
+          String name = Shown.path(each.path()) + ": ";
+          return Stream.concat(
+                  failures.stream(),
+                  notes.stream().filter(NotExamined::leavesVerdictOpen).map(NotExamined::why))
+              .noneMatch(message -> message.contains(name));
+        });
   }
 
   private Stream<Failure> all() {

@@ -162,17 +162,13 @@ public final class ClusterMetadataLog {
       }
       replay
           .silence()
-          .ifPresent(
-              why ->
-                  notes.add(
-                      new NotExamined(
-                          null,
-                          Shown.partition(PARTITION)
-                              + " from offset "
-                              + replay.nextOffset()
-                              + " on",
-                          why,
-                          replay.isCutOff())));
+          .ifPresent(why ->
+              notes.add(
+                  new NotExamined(
+                      null,
+                      Shown.partition(PARTITION) + " from offset " + replay.nextOffset() + " on",
+                      why,
+                      replay.isCutOff())));
       if (best == null || replay.nextOffset() > best.nextOffset()) {
         best = replay;
       }
@@ -210,10 +206,9 @@ public final class ClusterMetadataLog {
 
     private long lastSizeBytes() {
       return last()
-          .map(
-              segment ->
-                  SlimCopies.of(directory.view())
-                      .originalBytes(segment.log().path(), segment.log().sizeBytes()))
+          .map(segment ->
+              SlimCopies.of(directory.view())
+                  .originalBytes(segment.log().path(), segment.log().sizeBytes()))
           .orElse(-1L);
     }
 
@@ -274,11 +269,10 @@ public final class ClusterMetadataLog {
   }
 
   private static boolean isOnZooKeeper(Optional<MetaProperties> meta, Set<Integer> kraftBrokers) {
-    return meta.filter(
-            own ->
-                own.version() == 0
-                    && own.nodeId().isPresent()
-                    && !kraftBrokers.contains(own.nodeId().getAsInt()))
+    return meta.filter(own ->
+            own.version() == 0
+                && own.nodeId().isPresent()
+                && !kraftBrokers.contains(own.nodeId().getAsInt()))
         .isPresent();
   }
 
@@ -342,11 +336,10 @@ public final class ClusterMetadataLog {
   public List<TopicPartition> assignedTo(int nodeId) {
     return byName.values().stream()
         .filter(topic -> topic.removed().isEmpty())
-        .flatMap(
-            topic ->
-                topic.partitions().values().stream()
-                    .filter(history -> history.last().replicas().contains(nodeId))
-                    .map(history -> new TopicPartition(topic.name(), history.partition())))
+        .flatMap(topic ->
+            topic.partitions().values().stream()
+                .filter(history -> history.last().replicas().contains(nodeId))
+                .map(history -> new TopicPartition(topic.name(), history.partition())))
         .toList();
   }
 
@@ -380,19 +373,15 @@ public final class ClusterMetadataLog {
     return logDirs.keySet().stream()
         .filter(node -> logDirs.get(node).contains(directoryId))
         .min(Comparator.naturalOrder())
-        .or(
-            () ->
-                byName.values().stream()
-                    .filter(topic -> topic.removed().isEmpty())
-                    .flatMap(topic -> topic.partitions().values().stream())
-                    .map(PartitionHistory::last)
-                    .flatMap(
-                        last ->
-                            last.replicas().stream()
-                                .filter(
-                                    node ->
-                                        last.directoryOf(node).equals(Optional.of(directoryId))))
-                    .findFirst());
+        .or(() ->
+            byName.values().stream()
+                .filter(topic -> topic.removed().isEmpty())
+                .flatMap(topic -> topic.partitions().values().stream())
+                .map(PartitionHistory::last)
+                .flatMap(last ->
+                    last.replicas().stream()
+                        .filter(node -> last.directoryOf(node).equals(Optional.of(directoryId))))
+                .findFirst());
   }
 
   /** Whether the cluster has the feature of eligible leader replicas (KIP-966). */
@@ -418,11 +407,10 @@ public final class ClusterMetadataLog {
   /** Whether a broker has registered with none of its earlier log dirs, between two offsets. */
   public boolean hasReplacedLogDirs(int nodeId, long afterOffset, long beforeOffset) {
     return withNewLogDirs.stream()
-        .anyMatch(
-            each ->
-                each.nodeId() == nodeId
-                    && afterOffset < each.at().offset()
-                    && each.at().offset() < beforeOffset);
+        .anyMatch(each ->
+            each.nodeId() == nodeId
+                && afterOffset < each.at().offset()
+                && each.at().offset() < beforeOffset);
   }
 
   /** What the controller noted of a broker, in order. */

@@ -37,16 +37,15 @@ public final class CommittedOffsets {
   public CommittedOffsets(
       GroupLogs logs, Predicate<TopicPartition> isWanted, Predicate<GroupPosition> isIgnored) {
     Map<String, Boolean> wanted = new HashMap<>();
-    logs.readInto(
-        partition ->
-            wanted.computeIfAbsent(
-                    partition, name -> TopicPartition.parse(name).filter(isWanted).isPresent())
-                ? position -> {
-                  if (!position.isShareGroup() && !isIgnored.test(position)) {
-                    add(partition, position);
-                  }
-                }
-                : null);
+    logs.readInto(partition ->
+        wanted.computeIfAbsent(
+                partition, name -> TopicPartition.parse(name).filter(isWanted).isPresent())
+            ? position -> {
+              if (!position.isShareGroup() && !isIgnored.test(position)) {
+                add(partition, position);
+              }
+            }
+            : null);
   }
 
   private void add(String partition, GroupPosition position) {

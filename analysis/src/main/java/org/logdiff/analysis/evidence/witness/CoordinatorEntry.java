@@ -90,15 +90,14 @@ public record CoordinatorEntry(
   public List<Exhibit> exhibits() {
     return sightings.stream()
         .limit(1)
-        .map(
-            sighting ->
-                new Exhibit(
-                    Shown.fileName(sighting.logDir()),
-                    sighting.file(),
-                    sighting.position(),
-                    sighting.length(),
-                    offset,
-                    "the coordinator: " + status()))
+        .map(sighting ->
+            new Exhibit(
+                Shown.fileName(sighting.logDir()),
+                sighting.file(),
+                sighting.position(),
+                sighting.length(),
+                offset,
+                "the coordinator: " + status()))
         .toList();
   }
 

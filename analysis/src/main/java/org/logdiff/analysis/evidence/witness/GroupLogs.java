@@ -44,10 +44,9 @@ public final class GroupLogs {
   private record Copy(String broker, PartitionDirectory directory) {
     long sizeBytes() {
       return directory.segments().stream()
-          .mapToLong(
-              segment ->
-                  SlimCopies.of(directory.view())
-                      .originalBytes(segment.log().path(), segment.log().sizeBytes()))
+          .mapToLong(segment ->
+              SlimCopies.of(directory.view())
+                  .originalBytes(segment.log().path(), segment.log().sizeBytes()))
           .sum();
     }
   }
@@ -61,17 +60,16 @@ public final class GroupLogs {
   public GroupLogs(EvidenceView view, Map<Path, String> logDirs, List<NotExamined> notes) {
     this.view = view;
     this.notes = notes;
-    logDirs.forEach(
-        (path, broker) -> {
-          try {
-            Optional<LogDirectory> logDir = LogDirectory.list(view, path);
-            if (logDir.isPresent()) {
-              add(logDir.get(), broker);
-            }
-          } catch (IOException e) {
-            note(Shown.path(path), Unreadable.why(e));
-          }
-        });
+    logDirs.forEach((path, broker) -> {
+      try {
+        Optional<LogDirectory> logDir = LogDirectory.list(view, path);
+        if (logDir.isPresent()) {
+          add(logDir.get(), broker);
+        }
+      } catch (IOException e) {
+        note(Shown.path(path), Unreadable.why(e));
+      }
+    });
   }
 
   /** The names of all topics in the log dirs. */
@@ -109,24 +107,23 @@ public final class GroupLogs {
    */
   public void readByGroup(
       Function<TopicPartition, BiFunction<String, String, Consumer<GroupPosition>>> sinks) {
-    copies.forEach(
-        (partition, all) -> {
-          try {
-            Copy copy = latest(view, all);
-            GroupRecords records =
-                new GroupRecords(
-                    InternalTopic.of(partition.topic()).orElseThrow(),
-                    copy.broker,
-                    sinks.apply(partition));
-            new RecordWalk(view, records).walk(copy.directory.segments());
-            records.end();
-            records
-                .firstTrouble()
-                .ifPresent(why -> note(Shown.partition(partition) + " on " + copy.broker, why));
-          } catch (IOException e) {
-            note(Shown.partition(partition), Unreadable.why(e));
-          }
-        });
+    copies.forEach((partition, all) -> {
+      try {
+        Copy copy = latest(view, all);
+        GroupRecords records =
+            new GroupRecords(
+                InternalTopic.of(partition.topic()).orElseThrow(),
+                copy.broker,
+                sinks.apply(partition));
+        new RecordWalk(view, records).walk(copy.directory.segments());
+        records.end();
+        records
+            .firstTrouble()
+            .ifPresent(why -> note(Shown.partition(partition) + " on " + copy.broker, why));
+      } catch (IOException e) {
+        note(Shown.partition(partition), Unreadable.why(e));
+      }
+    });
   }
 
   private void add(LogDirectory logDir, String broker) throws IOException {
@@ -137,11 +134,10 @@ public final class GroupLogs {
         logDir
             .partition(name)
             .filter(directory -> !directory.segments().isEmpty())
-            .ifPresent(
-                directory ->
-                    copies
-                        .computeIfAbsent(name.partition(), partition -> new ArrayList<>())
-                        .add(new Copy(broker, directory)));
+            .ifPresent(directory ->
+                copies
+                    .computeIfAbsent(name.partition(), partition -> new ArrayList<>())
+                    .add(new Copy(broker, directory)));
       }
     }
   }

@@ -125,9 +125,8 @@ public final class GroupPlacement {
           }
         });
     Map<String, List<Map<String, GroupPosition>>> byGroup = new HashMap<>();
-    latest.forEach(
-        (stored, commits) ->
-            byGroup.computeIfAbsent(stored.group(), any -> new ArrayList<>()).add(commits));
+    latest.forEach((stored, commits) ->
+        byGroup.computeIfAbsent(stored.group(), any -> new ArrayList<>()).add(commits));
     if (!byGroup.isEmpty()) {
       read(
           logs,
@@ -149,9 +148,8 @@ public final class GroupPlacement {
       GroupLogs logs,
       BiPredicate<TopicPartition, String> isWanted,
       BiConsumer<String, GroupPosition> sink) {
-    logs.readByGroup(
-        log ->
-            (group, partition) ->
-                isWanted.test(log, group) ? commit -> sink.accept(partition, commit) : null);
+    logs.readByGroup(log ->
+        (group, partition) ->
+            isWanted.test(log, group) ? commit -> sink.accept(partition, commit) : null);
   }
 }

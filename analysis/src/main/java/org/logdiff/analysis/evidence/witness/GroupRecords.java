@@ -149,13 +149,11 @@ final class GroupRecords implements RecordVisitor {
         : ((MessageValue.Items) value.field("stateBatches").orElseThrow())
             .values().stream()
                 .map(MessageValue.Struct.class::cast)
-                .filter(
-                    state ->
-                        number(state, "deliveryState") == ACKNOWLEDGED
-                            && number(state, "firstOffset") <= number(state, "lastOffset"))
-                .map(
-                    state ->
-                        new OffsetRange(number(state, "firstOffset"), number(state, "lastOffset")))
+                .filter(state ->
+                    number(state, "deliveryState") == ACKNOWLEDGED
+                        && number(state, "firstOffset") <= number(state, "lastOffset"))
+                .map(state ->
+                    new OffsetRange(number(state, "firstOffset"), number(state, "lastOffset")))
                 .toList();
   }
 

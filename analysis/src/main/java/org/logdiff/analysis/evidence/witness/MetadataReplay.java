@@ -131,9 +131,8 @@ final class MetadataReplay implements RecordVisitor {
     }
     Optional<LogFile> snapshot =
         directory.kraftSnapshots().stream()
-            .filter(
-                file ->
-                    firstOffset == Long.MAX_VALUE || file.name().offset().orElse(0) >= firstOffset)
+            .filter(file ->
+                firstOffset == Long.MAX_VALUE || file.name().offset().orElse(0) >= firstOffset)
             .findFirst();
     Optional<ReadOnlyFile> opened =
         snapshot.isPresent() ? snapshot.get().open(directory.view()) : Optional.empty();

@@ -252,9 +252,8 @@ final class MetadataState {
       }
       broker.features().stream()
           .filter(feature -> feature.name().equals("metadata.version"))
-          .forEach(
-              feature ->
-                  metadataVersions.put(broker.brokerId(), (int) feature.maxSupportedVersion()));
+          .forEach(feature ->
+              metadataVersions.put(broker.brokerId(), (int) feature.maxSupportedVersion()));
       if (!broker.fenced()) {
         add(broker.brokerId(), BrokerEvent.Kind.UNFENCED, at);
       }

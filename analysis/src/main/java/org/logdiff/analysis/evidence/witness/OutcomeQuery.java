@@ -82,13 +82,11 @@ record OutcomeQuery(
                 .allMatch(each -> each.protocol() == LoggedTransaction.Protocol.OLDER);
     return ClockSkew.rank(owners, data.firstMs(), data.lastMs())
         .map(ranking -> likely(match, ranking, "producer and coordinator"))
-        .or(
-            () ->
-                mayUseMarker
-                    ? ClockSkew.rankAfter(
-                            asked.markerBeforeMs(), owners, data.firstMs(), data.lastMs())
-                        .map(ranking -> likely(match, ranking, "producer, leader and coordinator"))
-                    : Optional.empty());
+        .or(() ->
+            mayUseMarker
+                ? ClockSkew.rankAfter(asked.markerBeforeMs(), owners, data.firstMs(), data.lastMs())
+                    .map(ranking -> likely(match, ranking, "producer, leader and coordinator"))
+                : Optional.empty());
   }
 
   private CoordinatorEntry lastEntry() {

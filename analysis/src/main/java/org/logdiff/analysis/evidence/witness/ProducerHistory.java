@@ -88,11 +88,10 @@ record ProducerHistory(
 
   List<LoggedTransaction> sequenceIn(TopicPartition partition) {
     return latestSequence
-        .updateAndGet(
-            latest ->
-                latest != null && latest.getKey().equals(partition)
-                    ? latest
-                    : Map.entry(partition, TransactionSequence.of(this, partition)))
+        .updateAndGet(latest ->
+            latest != null && latest.getKey().equals(partition)
+                ? latest
+                : Map.entry(partition, TransactionSequence.of(this, partition)))
         .getValue();
   }
 

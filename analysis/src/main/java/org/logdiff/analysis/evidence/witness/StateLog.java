@@ -47,12 +47,10 @@ record StateLog(
       copy.lastOffsetsOf(transactionalIds)
           .forEach((id, offset) -> lastOffsets.merge(id, offset < end ? offset : -1, Math::max));
       copy.entries()
-          .forEach(
-              (id, segments) -> {
-                List<MergedEntries.Source> own =
-                    sources.computeIfAbsent(id, any -> new ArrayList<>(3));
-                segments.forEach(each -> own.add(new MergedEntries.Source(each, end)));
-              });
+          .forEach((id, segments) -> {
+            List<MergedEntries.Source> own = sources.computeIfAbsent(id, any -> new ArrayList<>(3));
+            segments.forEach(each -> own.add(new MergedEntries.Source(each, end)));
+          });
       copy.readable().forEach(each -> ranges.addAll(each.within(0, end - 1, Integer.MAX_VALUE)));
     }
     Set<Path> whole = whole(copies, authority);

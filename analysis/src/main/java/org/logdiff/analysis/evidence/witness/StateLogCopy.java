@@ -90,11 +90,10 @@ final class StateLogCopy {
     currentAsOfMs = Math.max(currentAsOfMs, stretch.lastMs());
     stretch
         .rowsByProducer()
-        .forEach(
-            (id, rows) ->
-                entries
-                    .computeIfAbsent(id, any -> new ArrayList<>(1))
-                    .add(new PackedEntries(partition, logDir.path(), file, patterns, rows)));
+        .forEach((id, rows) ->
+            entries
+                .computeIfAbsent(id, any -> new ArrayList<>(1))
+                .add(new PackedEntries(partition, logDir.path(), file, patterns, rows)));
   }
 
   /** Reads the leader epochs last, so that they cover all batches of a running broker. */

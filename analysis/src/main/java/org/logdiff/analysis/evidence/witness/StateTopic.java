@@ -84,17 +84,12 @@ final class StateTopic {
     for (Path path : logDirs) {
       try {
         Optional<LogDirectory> listed = LogDirectory.list(view, path);
-        listed.ifPresent(
-            logDir ->
-                logDir.partitions().stream()
-                    .filter(name -> name.state() == PartitionDirectoryName.State.CURRENT)
-                    .filter(
-                        name -> name.partition().topic().equals(TransactionCoordinatorLog.TOPIC))
-                    .forEach(
-                        name ->
-                            holders
-                                .computeIfAbsent(name.partition(), p -> new ArrayList<>())
-                                .add(logDir)));
+        listed.ifPresent(logDir ->
+            logDir.partitions().stream()
+                .filter(name -> name.state() == PartitionDirectoryName.State.CURRENT)
+                .filter(name -> name.partition().topic().equals(TransactionCoordinatorLog.TOPIC))
+                .forEach(name ->
+                    holders.computeIfAbsent(name.partition(), p -> new ArrayList<>()).add(logDir)));
       } catch (IOException e) {
         notes.add(cannotRead(path, e));
       }

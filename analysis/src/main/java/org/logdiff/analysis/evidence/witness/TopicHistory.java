@@ -83,12 +83,11 @@ public record TopicHistory(
 
     TopicHistory build() {
       Map<Integer, PartitionHistory> partitions = new LinkedHashMap<>();
-      events.forEach(
-          (partition, list) -> {
-            if (!list.isEmpty()) {
-              partitions.put(partition, new PartitionHistory(partition, list));
-            }
-          });
+      events.forEach((partition, list) -> {
+        if (!list.isEmpty()) {
+          partitions.put(partition, new PartitionHistory(partition, list));
+        }
+      });
       return new TopicHistory(
           name, topicId, created, Optional.ofNullable(removed), partitions, configChanges);
     }

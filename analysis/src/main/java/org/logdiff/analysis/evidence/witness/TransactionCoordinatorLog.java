@@ -269,9 +269,8 @@ public final class TransactionCoordinatorLog {
   public List<Long> producerIdsOf(String transactionalId) {
     return topic
         .suspects(index -> index.perhapsOf(transactionalId))
-        .filter(
-            id ->
-                of(id).stream().anyMatch(entry -> entry.transactionalId().equals(transactionalId)))
+        .filter(id ->
+            of(id).stream().anyMatch(entry -> entry.transactionalId().equals(transactionalId)))
         .boxed()
         .toList();
   }

@@ -134,18 +134,12 @@ final class TransactionSequence {
     return transaction
         .clientSpeaksProtocol2()
         .map(speaks -> speaks ? Protocol.VERSION_2 : Protocol.OLDER)
-        .orElseGet(
-            () ->
-                history.transactionsAt((short) markerEpoch).stream()
-                        .anyMatch(
-                            next ->
-                                history
-                                    .transactions()
-                                    .get(next)
-                                    .clientSpeaksProtocol2()
-                                    .orElse(false))
-                    ? Protocol.VERSION_2
-                    : Protocol.UNKNOWN);
+        .orElseGet(() ->
+            history.transactionsAt((short) markerEpoch).stream()
+                    .anyMatch(next ->
+                        history.transactions().get(next).clientSpeaksProtocol2().orElse(false))
+                ? Protocol.VERSION_2
+                : Protocol.UNKNOWN);
   }
 
   private Times timesOf(int index, Time next) {

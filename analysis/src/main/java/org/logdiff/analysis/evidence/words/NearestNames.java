@@ -25,10 +25,9 @@ public final class NearestNames {
   /** The nearest name, if at most two edits lead to it. */
   public static Optional<String> mistyped(String typed, Collection<String> names) {
     return names.stream()
-        .filter(
-            name ->
-                Math.abs(name.length() - typed.length()) <= MOST_TYPOS
-                    && distance(typed, name) <= MOST_TYPOS)
+        .filter(name ->
+            Math.abs(name.length() - typed.length()) <= MOST_TYPOS
+                && distance(typed, name) <= MOST_TYPOS)
         .min(Comparator.comparingInt(name -> distance(typed, name)));
   }
 

@@ -95,13 +95,12 @@ public final class LogSummaries {
     outcomes
         .of(file, position, batch)
         .filter(outcome -> outcome != TransactionOutcomes.Outcome.COMMITTED)
-        .ifPresent(
-            outcome ->
-                current.add(
-                    outcome == TransactionOutcomes.Outcome.ABORTED
-                        ? Count.ABORTED_RECORDS
-                        : Count.UNDECIDED_RECORDS,
-                    all - belowStart));
+        .ifPresent(outcome ->
+            current.add(
+                outcome == TransactionOutcomes.Outcome.ABORTED
+                    ? Count.ABORTED_RECORDS
+                    : Count.UNDECIDED_RECORDS,
+                all - belowStart));
   }
 
   private void start(Item.FileStart file) {
@@ -169,22 +168,15 @@ public final class LogSummaries {
   private void endLog() {
     lastOfProducers.values().stream()
         .sorted(Comparator.comparingLong(batch -> batch.header().baseOffset()))
-        .filter(
-            batch ->
-                outcomes.of(batch.file(), batch.position(), batch.header()).orElseThrow()
-                    == TransactionOutcomes.Outcome.OPEN)
+        .filter(batch ->
+            outcomes.of(batch.file(), batch.position(), batch.header()).orElseThrow()
+                == TransactionOutcomes.Outcome.OPEN)
         .forEach(batch -> segments.get(batch.file()).add(Count.OPEN_TRANSACTIONS, 1));
     List<Summary> parts = new ArrayList<>();
-    segments.forEach(
-        (file, totals) ->
-            parts.add(
-                new Summary(
-                    Level.SEGMENT,
-                    file.getFileName().toString(),
-                    file,
-                    totals,
-                    List.of(),
-                    logStart)));
+    segments.forEach((file, totals) ->
+        parts.add(
+            new Summary(
+                Level.SEGMENT, file.getFileName().toString(), file, totals, List.of(), logStart)));
     if (directory == null) {
       found.addAll(parts);
     } else if (!parts.isEmpty()) {
@@ -225,12 +217,11 @@ public final class LogSummaries {
       topics.computeIfAbsent(key, none -> new ArrayList<>()).add(summary);
     }
     List<Summary> all = new ArrayList<>();
-    topics.forEach(
-        (key, parts) ->
-            all.add(
-                parts.size() == 1 || key.size() == 1
-                    ? parts.get(0)
-                    : sum(Level.TOPIC, (String) key.get(0), (Path) key.get(1), parts)));
+    topics.forEach((key, parts) ->
+        all.add(
+            parts.size() == 1 || key.size() == 1
+                ? parts.get(0)
+                : sum(Level.TOPIC, (String) key.get(0), (Path) key.get(1), parts)));
     return all;
   }
 }

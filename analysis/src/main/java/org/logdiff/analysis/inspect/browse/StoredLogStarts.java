@@ -34,13 +34,12 @@ public final class StoredLogStarts {
   private OptionalLong lookUp(Path segment) {
     Path directory = segment.toAbsolutePath().normalize().getParent();
     return TopicPartition.parse(String.valueOf(directory.getFileName()))
-        .map(
-            partition ->
-                LogDir.entry(
-                    checkpoints.computeIfAbsent(
-                        directory.resolveSibling(OffsetCheckpoint.Kind.LOG_START.fileName()),
-                        this::read),
-                    partition))
+        .map(partition ->
+            LogDir.entry(
+                checkpoints.computeIfAbsent(
+                    directory.resolveSibling(OffsetCheckpoint.Kind.LOG_START.fileName()),
+                    this::read),
+                partition))
         .orElse(OptionalLong.empty());
   }
 

@@ -79,11 +79,10 @@ final class TransactionWalk implements ReplicaView.SpanVisitor {
     this.notes = notes;
     inherited = new ArrayDeque<>(InheritedTransactions.of(replica).producers());
     // One that has ended, and whose data is compacted away, is listed as a lone marker.
-    inherited.removeIf(
-        entry ->
-            entry.currentTxnFirstOffset() >= replica.logStartOffset()
-                && view.openTransactions().getOrDefault(entry.producerId(), -1L)
-                    != entry.currentTxnFirstOffset());
+    inherited.removeIf(entry ->
+        entry.currentTxnFirstOffset() >= replica.logStartOffset()
+            && view.openTransactions().getOrDefault(entry.producerId(), -1L)
+                != entry.currentTxnFirstOffset());
   }
 
   /**

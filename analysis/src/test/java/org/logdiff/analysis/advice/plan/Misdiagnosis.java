@@ -67,10 +67,9 @@ public enum Misdiagnosis {
             facts.copies())
         .withOpen(
             facts.command().open().stream()
-                .map(
-                    each ->
-                        new PartitionFacts.OpenTransaction(
-                            each.producerId(), each.firstOffset(), of(each.detail())))
+                .map(each ->
+                    new PartitionFacts.OpenTransaction(
+                        each.producerId(), each.firstOffset(), of(each.detail())))
                 .toList());
   }
 
@@ -151,13 +150,12 @@ public enum Misdiagnosis {
   private static FindingDetail opposite(FindingDetail right) {
     boolean isAborted =
         isStuck(right.open()) && !right.open().isCommitted() && !right.open().mayBeCommitted();
-    return right.with(
-        it -> {
-          it.open.isCommitted = isAborted;
-          it.marker.lackedByAll = opposite(it.marker.lackedByAll);
-          it.marker.needed = opposite(it.marker.needed);
-          it.marker.replacedBy = opposite(it.marker.replacedBy);
-        });
+    return right.with(it -> {
+      it.open.isCommitted = isAborted;
+      it.marker.lackedByAll = opposite(it.marker.lackedByAll);
+      it.marker.needed = opposite(it.marker.needed);
+      it.marker.replacedBy = opposite(it.marker.replacedBy);
+    });
   }
 
   private static Lack opposite(Lack marker) {
@@ -170,24 +168,22 @@ public enum Misdiagnosis {
 
   private static FindingDetail harmless(FindingDetail right) {
     if (right.open().state() == OpenFacts.State.RUNNING) {
-      return FindingDetail.of(
-          it -> {
-            it.open.wasOutcomeSought = true;
-            it.open.isAbandoned = true;
-            it.open.isOnAllReplicas = true;
-            it.marker.beginsBelowLogStart = right.marker().beginsBelowLogStart();
-          });
+      return FindingDetail.of(it -> {
+        it.open.wasOutcomeSought = true;
+        it.open.isAbandoned = true;
+        it.open.isOnAllReplicas = true;
+        it.marker.beginsBelowLogStart = right.marker().beginsBelowLogStart();
+      });
     }
-    return right.with(
-        it -> {
-          it.open.isAbandoned = false;
-          it.open.joinsLaterTransaction = false;
-          it.open.isCommitted = false;
-          it.open.mayBeCommitted = false;
-          it.open.mayBeginEarlier = false;
-          if (isStuck(right.open())) {
-            it.open.state = OpenFacts.State.RUNNING;
-          }
-        });
+    return right.with(it -> {
+      it.open.isAbandoned = false;
+      it.open.joinsLaterTransaction = false;
+      it.open.isCommitted = false;
+      it.open.mayBeCommitted = false;
+      it.open.mayBeginEarlier = false;
+      if (isStuck(right.open())) {
+        it.open.state = OpenFacts.State.RUNNING;
+      }
+    });
   }
 }

@@ -33,9 +33,8 @@ class NeededFactTest {
             .map(ActionType.class::cast)
             // These steps ask for the proof themselves, and PlanReviewTest holds their saves.
             .filter(type -> !(type instanceof Note) && type != ClusterAction.WIDEN_ISR)
-            .filter(
-                type ->
-                    type.effect() == ActionType.Effect.DESTROYS && NeededFact.of(type).isEmpty())
+            .filter(type ->
+                type.effect() == ActionType.Effect.DESTROYS && NeededFact.of(type).isEmpty())
             .toList());
   }
 

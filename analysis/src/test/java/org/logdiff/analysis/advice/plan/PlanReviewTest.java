@@ -32,12 +32,11 @@ class PlanReviewTest {
         .flatMap(family -> Stream.of(family.getEnumConstants()))
         .map(ActionType.class::cast)
         .filter(type -> !(type instanceof FileAction || type instanceof SpaceAction))
-        .forEach(
-            type ->
-                assertEquals(
-                    type.effect() == ActionType.Effect.DESTROYS,
-                    Stake.isListed(type) || SaveException.covers(type),
-                    type.id()));
+        .forEach(type ->
+            assertEquals(
+                type.effect() == ActionType.Effect.DESTROYS,
+                Stake.isListed(type) || SaveException.covers(type),
+                type.id()));
   }
 
   @ParameterizedTest
@@ -118,10 +117,8 @@ class PlanReviewTest {
     List<Plan.Step> starts =
         Stream.of(1, 2, 1)
             .map(partition.replicas()::get)
-            .map(
-                each ->
-                    new Target(
-                        partition, each, List.of(), List.of(), List.of(), type.preconditions()))
+            .map(each ->
+                new Target(partition, each, List.of(), List.of(), List.of(), type.preconditions()))
             .map(each -> new Action(type, type.phase(), each.replica().broker(), List.of(each)))
             .map(each -> new Plan.Step(List.of(each), List.of()))
             .toList();
@@ -224,15 +221,14 @@ class PlanReviewTest {
     List<Target> targets =
         Stream.of(partitions)
             .map(StatedPartition::assess)
-            .map(
-                each ->
-                    new Target(
-                        each,
-                        each.replicas().get(1),
-                        each.findings(),
-                        List.of(),
-                        List.of(),
-                        type.preconditions()))
+            .map(each ->
+                new Target(
+                    each,
+                    each.replicas().get(1),
+                    each.findings(),
+                    List.of(),
+                    List.of(),
+                    type.preconditions()))
             .toList();
     Action action = new Action(type, type.phase(), targets.get(0).replica().broker(), targets);
     return Plan.of(List.of(new Plan.Step(List.of(action), List.of())), List.of());

@@ -42,26 +42,22 @@ class ProofCheckTest {
     ActionType abort = ClusterAction.ABORT_TRANSACTION;
     require(abort, 0, open(it -> it.open.isAbandoned = true));
     assertRefused(() -> require(abort, 0, open()));
-    assertRefused(
-        () ->
-            require(
-                abort,
-                0,
-                open(
-                    it -> {
-                      it.open.isAbandoned = true;
-                      it.open.isCommitted = true;
-                    })));
-    assertRefused(
-        () ->
-            require(
-                abort,
-                0,
-                open(
-                    it -> {
-                      it.open.isAbandoned = true;
-                      it.open.mayBeCommitted = true;
-                    })));
+    assertRefused(() ->
+        require(
+            abort,
+            0,
+            open(it -> {
+              it.open.isAbandoned = true;
+              it.open.isCommitted = true;
+            })));
+    assertRefused(() ->
+        require(
+            abort,
+            0,
+            open(it -> {
+              it.open.isAbandoned = true;
+              it.open.mayBeCommitted = true;
+            })));
   }
 
   @Test

@@ -156,11 +156,10 @@ class RescueSavesTest {
             "stop broker 3, which had",
             List.of(List.of(4, 2, 1), List.of(2, 3, 4)),
             "stop any one of brokers 2 and 4,")
-        .forEach(
-            (assignment, words) -> {
-              String stop = saveOfDeletedTopic(assignment).get(1).text();
-              assertTrue(stop.contains(words) && stop.contains("KAFKA-20734"), stop);
-            });
+        .forEach((assignment, words) -> {
+          String stop = saveOfDeletedTopic(assignment).get(1).text();
+          assertTrue(stop.contains(words) && stop.contains("KAFKA-20734"), stop);
+        });
   }
 
   private static List<Advice.Instruction> saveOfDeletedTopic(List<List<Integer>> assignment) {

@@ -64,11 +64,8 @@ class RestoreIsrTest {
       assertEquals(
           isr.isEmpty(),
           actionsAwaiting(3, isr).stream()
-              .anyMatch(
-                  each ->
-                      PlanWords.of(each)
-                          .title()
-                          .matches(".*producers stopped.* Bring broker 3 .*")));
+              .anyMatch(each ->
+                  PlanWords.of(each).title().matches(".*producers stopped.* Bring broker 3 .*")));
     }
   }
 

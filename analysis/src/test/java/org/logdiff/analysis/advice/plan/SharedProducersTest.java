@@ -81,11 +81,10 @@ class SharedProducersTest {
   }
 
   private static FindingDetail joined() {
-    return FindingDetail.of(
-        it -> {
-          it.open.wasOutcomeSought = true;
-          it.open.joinsLaterTransaction = true;
-        });
+    return FindingDetail.of(it -> {
+      it.open.wasOutcomeSought = true;
+      it.open.joinsLaterTransaction = true;
+    });
   }
 
   private static List<String> beside(Action other, Note step, long... producerIds) {
@@ -95,12 +94,11 @@ class SharedProducersTest {
 
   private static List<String> inFoo(List<Action> actions) {
     return actions.stream()
-        .flatMap(
-            action ->
-                action.targets().stream()
-                    .filter(target -> target.partition().equals("foo-0"))
-                    .map(target -> new TreeSet<>(target.startOffsetsByProducer().keySet()))
-                    .map(producers -> action.type().id() + " " + producers))
+        .flatMap(action ->
+            action.targets().stream()
+                .filter(target -> target.partition().equals("foo-0"))
+                .map(target -> new TreeSet<>(target.startOffsetsByProducer().keySet()))
+                .map(producers -> action.type().id() + " " + producers))
         .toList();
   }
 

@@ -160,10 +160,9 @@ class SalvageOracleTest {
           "the log end is lower without a word");
       assertTrue(
           report.errors().stream()
-              .allMatch(
-                  error ->
-                      error.matches(
-                          "check: (hanging-transaction|lost-end-marker|marker-lost-on-all-replicas).*")),
+              .allMatch(error ->
+                  error.matches(
+                      "check: (hanging-transaction|lost-end-marker|marker-lost-on-all-replicas).*")),
           report.errors()::toString);
       if (!report.hasLoss() && !report.isOpen() && report.replacement().objections().isEmpty()) {
         assertEquals(
@@ -227,12 +226,11 @@ class SalvageOracleTest {
         Stored hit = any(markers.isEmpty() || random.nextInt(3) == 0 ? left : markers);
         Mutation mutation = mutation(hit, random);
         apply(mutation, replica);
-        left.removeIf(
-            batch ->
-                batch.equals(hit)
-                    || (mutation instanceof Mutation.CutAt
-                        && batch.file().equals(hit.file())
-                        && batch.position() > hit.position()));
+        left.removeIf(batch ->
+            batch.equals(hit)
+                || (mutation instanceof Mutation.CutAt
+                    && batch.file().equals(hit.file())
+                    && batch.position() > hit.position()));
         Path index = replica.resolve(hit.file().replace(".log", ".txnindex"));
         if (Files.exists(index) && Files.size(index) > 0 && random.nextInt(3) == 0) {
           done.add("its transaction index");
@@ -244,11 +242,10 @@ class SalvageOracleTest {
           apply(new Mutation.DropFile(file.path().getFileName().toString()), replica);
         }
       }
-      expected.removeIf(
-          at ->
-              left.stream()
-                  .map(Stored::header)
-                  .noneMatch(batch -> batch.baseOffset() <= at && at <= batch.lastOffset()));
+      expected.removeIf(at ->
+          left.stream()
+              .map(Stored::header)
+              .noneMatch(batch -> batch.baseOffset() <= at && at <= batch.lastOffset()));
     }
 
     private void apply(Mutation mutation, Path replica) throws IOException {

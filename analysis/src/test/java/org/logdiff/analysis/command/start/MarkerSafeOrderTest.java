@@ -24,10 +24,8 @@ class MarkerSafeOrderTest {
   private static Optional<List<Integer>> order(Election coordinator, boolean isDecided) {
     return MarkerSafeOrder.of(
         Stream.of(2, 3)
-            .map(
-                leader ->
-                    new MarkerSafeOrder.Open(
-                        waitingFor(1, leader), List.of(coordinator), isDecided))
+            .map(leader ->
+                new MarkerSafeOrder.Open(waitingFor(1, leader), List.of(coordinator), isDecided))
             .toList(),
         node -> true);
   }
@@ -42,11 +40,10 @@ class MarkerSafeOrderTest {
     assertEquals(
         List.of(true, false),
         Stream.of(2, 3)
-            .map(
-                coordinator ->
-                    new MarkerSafeOrder.Open(
-                            waitingFor(1, 3), List.of(waitingFor(1, coordinator)), false)
-                        .mayLoseMarkerInSomeOrder(node -> true))
+            .map(coordinator ->
+                new MarkerSafeOrder.Open(
+                        waitingFor(1, 3), List.of(waitingFor(1, coordinator)), false)
+                    .mayLoseMarkerInSomeOrder(node -> true))
             .toList());
   }
 
@@ -56,10 +53,9 @@ class MarkerSafeOrderTest {
     assertEquals(
         List.of(false, true),
         Stream.of(crashed(2, 1, 3), crashed(2, 1))
-            .map(
-                coordinator ->
-                    crashed(1, 2, 3).withTransaction(List.of(coordinator), false).stream()
-                        .anyMatch(open -> open.mayLoseMarkerInSomeOrder(node -> false)))
+            .map(coordinator ->
+                crashed(1, 2, 3).withTransaction(List.of(coordinator), false).stream()
+                    .anyMatch(open -> open.mayLoseMarkerInSomeOrder(node -> false)))
             .toList());
   }
 

@@ -131,12 +131,11 @@ class LeastRepairTest {
             new StatedPartition(finding(UNCLEAN_ELECTION, null)),
             Doubt.NO_REPLICA_IS_LIKELY_RIGHT,
             disputed().withValue("b", 1).withValue("c", 3))
-        .forEach(
-            (doubt, other) -> {
-              Plan plan = plan(changelog("shop", 0), other);
-              assertEquals(Map.of(doubt, List.of("foo-0")), question(plan).doubts());
-              assertEquals(RepairScope.Basis.NONE, basisOfChangelog(plan));
-            });
+        .forEach((doubt, other) -> {
+          Plan plan = plan(changelog("shop", 0), other);
+          assertEquals(Map.of(doubt, List.of("foo-0")), question(plan).doubts());
+          assertEquals(RepairScope.Basis.NONE, basisOfChangelog(plan));
+        });
     assertEquals(
         Set.of(Doubt.NO_MAJORITY),
         question(plan(changelog("shop", 0).logs("0-20 0-20"))).doubts().keySet());
@@ -187,11 +186,10 @@ class LeastRepairTest {
         assertEquals(
             !found.isSearchComplete(),
             plan(disputed().with(topic.with(found))).actions().stream()
-                .anyMatch(
-                    each ->
-                        PlanWords.of(each)
-                            .toString()
-                            .contains("could not look for all such keys in foo-0")));
+                .anyMatch(each ->
+                    PlanWords.of(each)
+                        .toString()
+                        .contains("could not look for all such keys in foo-0")));
       }
     }
   }

@@ -185,14 +185,13 @@ class PlantedFaultsTest {
             for (Path logDir : ReplicaWriter.write(aftermath, directory.path())) {
               CheckedReplica.findings(logDir, PARTITION).stream()
                   .filter(finding -> finding.kind().id().equals("lost-end-marker"))
-                  .forEach(
-                      finding -> {
-                        shown[0]++;
-                        assertTrue(
-                            finding.candidateOffsets().stream()
-                                .anyMatch(range -> lost.stream().anyMatch(range::contains)),
-                            () -> CheckedReplica.text(finding) + " not in " + lost);
-                      });
+                  .forEach(finding -> {
+                    shown[0]++;
+                    assertTrue(
+                        finding.candidateOffsets().stream()
+                            .anyMatch(range -> lost.stream().anyMatch(range::contains)),
+                        () -> CheckedReplica.text(finding) + " not in " + lost);
+                  });
             }
           }
         });

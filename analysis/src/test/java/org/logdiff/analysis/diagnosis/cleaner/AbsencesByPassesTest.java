@@ -65,11 +65,10 @@ class AbsencesByPassesTest {
           StreamSupport.stream(truth.get("findings").spliterator(), false)
               .filter(finding -> finding.get("partition").asText().equals(PARTITION.toString()))
               .map(finding -> finding.get("kind").asText())
-              .anyMatch(
-                  kind ->
-                      !kind.equals("conflicting-record")
-                          && !kind.equals("diverged-tail")
-                          && !kind.equals("marker-lost-on-all-replicas"));
+              .anyMatch(kind ->
+                  !kind.equals("conflicting-record")
+                      && !kind.equals("diverged-tail")
+                      && !kind.equals("marker-lost-on-all-replicas"));
       List<String> absences = unexplained(copy.brokers());
       assertEquals(isLoss, !absences.isEmpty(), absences::toString);
     }

@@ -149,10 +149,9 @@ final class ComparedPasses {
     boolean isTooLarge = index != null && Files.size(index) > config.segmentIndexBytes();
     return !isTooLarge
         && replica.snapshots().stream()
-            .anyMatch(
-                snapshot ->
-                    snapshot.offset() > replica.logStartOffset()
-                        && snapshot.offset() <= replica.logEndOffset());
+            .anyMatch(snapshot ->
+                snapshot.offset() > replica.logStartOffset()
+                    && snapshot.offset() <= replica.logEndOffset());
   }
 
   private static byte[] bytes(Path file) throws IOException {
@@ -164,9 +163,8 @@ final class ComparedPasses {
     try (Stream<Path> children = Files.list(directory)) {
       children
           .filter(path -> path.getFileName().toString().matches("[0-9]{20}\\" + ending))
-          .forEach(
-              path ->
-                  files.put(Long.parseLong(path.getFileName().toString().substring(0, 20)), path));
+          .forEach(path ->
+              files.put(Long.parseLong(path.getFileName().toString().substring(0, 20)), path));
     }
     return files;
   }

@@ -155,31 +155,29 @@ class ForecastOracleTest {
 
   private static void checkNothingGoesEarly(
       String name, Map<Long, Forecast> forecasts, Set<Long> left, long atMs, boolean isFirstPass) {
-    forecasts.forEach(
-        (offset, forecast) -> {
-          OffsetRuling ruling = forecast.ruling();
-          boolean stays =
-              KEPT.contains(ruling.fate())
-                  || ruling.waitsForRoll()
-                  || isBefore(atMs, ruling)
-                  || (isFirstPass
-                      && (ruling.fate() == Fate.KEPT_WITH_DATA
-                          || ruling.fate() == Fate.WILL_GET_HORIZON));
-          assertTrue(
-              forecast.isPresent() && (!stays || left.contains(offset)),
-              () -> name + ": offset " + offset + " is gone at " + atMs + ": " + forecast);
-        });
+    forecasts.forEach((offset, forecast) -> {
+      OffsetRuling ruling = forecast.ruling();
+      boolean stays =
+          KEPT.contains(ruling.fate())
+              || ruling.waitsForRoll()
+              || isBefore(atMs, ruling)
+              || (isFirstPass
+                  && (ruling.fate() == Fate.KEPT_WITH_DATA
+                      || ruling.fate() == Fate.WILL_GET_HORIZON));
+      assertTrue(
+          forecast.isPresent() && (!stays || left.contains(offset)),
+          () -> name + ": offset " + offset + " is gone at " + atMs + ": " + forecast);
+    });
   }
 
   private static void checkNothingStaysLonger(
       String name, Map<Long, Forecast> forecasts, Set<Long> left, long atMs) {
-    forecasts.forEach(
-        (offset, forecast) ->
-            assertFalse(
-                REMOVED.contains(forecast.ruling().fate())
-                    && !isBefore(atMs, forecast.ruling())
-                    && left.contains(offset),
-                () -> name + ": offset " + offset + " is left at " + atMs + ": " + forecast));
+    forecasts.forEach((offset, forecast) ->
+        assertFalse(
+            REMOVED.contains(forecast.ruling().fate())
+                && !isBefore(atMs, forecast.ruling())
+                && left.contains(offset),
+            () -> name + ": offset " + offset + " is left at " + atMs + ": " + forecast));
   }
 
   private static boolean isBefore(long atMs, OffsetRuling ruling) {

@@ -126,11 +126,10 @@ class DamagedTailTest {
     // What was flushed and is damaged also costs records, or the start.
     List<Finding> found =
         report.findings().stream()
-            .filter(
-                f ->
-                    isTorn
-                        || (f.kind() != FindingKind.START_LOSES_RECORDS
-                            && f.kind() != FindingKind.BROKER_DOES_NOT_START))
+            .filter(f ->
+                isTorn
+                    || (f.kind() != FindingKind.START_LOSES_RECORDS
+                        && f.kind() != FindingKind.BROKER_DOES_NOT_START))
             .toList();
     assertTrue(
         found.stream().allMatch(f -> f.kind().id().equals(id) && f.replica().equals("kafka3")),

@@ -78,9 +78,8 @@ final class BrokerLog implements Closeable {
     Map<Long, Long> open = new HashMap<>();
     log.producerStateManager()
         .activeProducers()
-        .forEach(
-            (producerId, state) ->
-                state.currentTxnFirstOffset().ifPresent(first -> open.put(producerId, first)));
+        .forEach((producerId, state) ->
+            state.currentTxnFirstOffset().ifPresent(first -> open.put(producerId, first)));
     return open;
   }
 

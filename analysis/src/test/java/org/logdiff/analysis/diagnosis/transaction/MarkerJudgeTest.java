@@ -228,17 +228,16 @@ class MarkerJudgeTest {
                 2 commit p1 e0 *.
                 3 plain  p- e- **
                 """)
-            .coordinator(
-                (producerId, epoch, first, last) ->
-                    Optional.of(
-                        new CoordinatorWord.Decision(
-                            true,
-                            "it says so",
-                            Confidence.DERIVED,
-                            List.of(),
-                            List.of(),
-                            OptionalLong.empty(),
-                            OptionalLong.empty()))),
+            .coordinator((producerId, epoch, first, last) ->
+                Optional.of(
+                    new CoordinatorWord.Decision(
+                        true,
+                        "it says so",
+                        Confidence.DERIVED,
+                        List.of(),
+                        List.of(),
+                        OptionalLong.empty(),
+                        OptionalLong.empty()))),
         "MARKER_ELSEWHERE: 1 lacks the end of p1 0..0 at 2");
   }
 

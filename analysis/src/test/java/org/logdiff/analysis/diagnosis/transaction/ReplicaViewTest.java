@@ -140,9 +140,8 @@ class ReplicaViewTest {
       replica.segments().forEach(segment -> bases.add(segment.baseOffset()));
       replica
           .snapshots()
-          .forEach(
-              snapshot ->
-                  snapshot.state().producerEntries().forEach(e -> producers.add(e.producerId())));
+          .forEach(snapshot ->
+              snapshot.state().producerEntries().forEach(e -> producers.add(e.producerId())));
       replica.abortedTransactions().forEach(a -> producers.add(a.entry().producerId()));
       offsets.addAll(List.of(replica.logStartOffset(), replica.logEndOffset()));
     }

@@ -167,12 +167,11 @@ class StableOffsetOracleTest {
     Map<String, Long> offsets = new HashMap<>();
     Comparison.run(request(logDirs), Progress.NONE)
         .partitions()
-        .forEach(
-            partition -> {
-              for (ReplicaSummary replica : partition.replicas()) {
-                offsets.put(replica.name(), replica.lastStableOffset());
-              }
-            });
+        .forEach(partition -> {
+          for (ReplicaSummary replica : partition.replicas()) {
+            offsets.put(replica.name(), replica.lastStableOffset());
+          }
+        });
     return offsets;
   }
 

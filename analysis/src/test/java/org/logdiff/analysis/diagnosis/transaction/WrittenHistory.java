@@ -105,17 +105,16 @@ final class WrittenHistory {
   /** The ends that replicas lack, each as row, replica, candidates, and whether that is exact. */
   List<String> losses() {
     return judged().stream()
-        .map(
-            loss ->
-                "%s: %d lacks the end of p%d %d..%d at %s%s"
-                    .formatted(
-                        loss.row(),
-                        loss.replica(),
-                        loss.part().producerId(),
-                        loss.part().firstOffset(),
-                        loss.part().lastOffset(),
-                        text(loss.candidates().ranges()),
-                        (loss.isExact() ? "" : "?") + (loss.candidates().isCut() ? " cut" : "")))
+        .map(loss ->
+            "%s: %d lacks the end of p%d %d..%d at %s%s"
+                .formatted(
+                    loss.row(),
+                    loss.replica(),
+                    loss.part().producerId(),
+                    loss.part().firstOffset(),
+                    loss.part().lastOffset(),
+                    text(loss.candidates().ranges()),
+                    (loss.isExact() ? "" : "?") + (loss.candidates().isCut() ? " cut" : "")))
         .toList();
   }
 
@@ -136,11 +135,10 @@ final class WrittenHistory {
   List<String> outcomes() {
     return ledger().transactions().stream()
         .flatMap(t -> t.parts().stream())
-        .map(
-            part ->
-                "p%d %d..%d %s"
-                    .formatted(
-                        part.producerId(), part.firstOffset(), part.lastOffset(), part.outcome()))
+        .map(part ->
+            "p%d %d..%d %s"
+                .formatted(
+                    part.producerId(), part.firstOffset(), part.lastOffset(), part.outcome()))
         .toList();
   }
 

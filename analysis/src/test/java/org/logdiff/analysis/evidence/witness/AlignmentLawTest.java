@@ -99,18 +99,17 @@ class AlignmentLawTest {
   void theMarkerBeforeAGapIsNotThatOfATransactionWhoseSkipIsLogged() {
     List<LoggedTransaction> sequence =
         IntStream.range(0, 3)
-            .mapToObj(
-                index ->
-                    new LoggedTransaction(
-                        LoggedTransaction.Kind.REGISTERED,
-                        index,
-                        index < 2,
-                        0,
-                        0,
-                        0,
-                        LoggedTransaction.Protocol.OLDER,
-                        new LoggedTransaction.Times(
-                            0, 0, Time.EARLIEST, Time.LATEST, true, Long.MAX_VALUE)))
+            .mapToObj(index ->
+                new LoggedTransaction(
+                    LoggedTransaction.Kind.REGISTERED,
+                    index,
+                    index < 2,
+                    0,
+                    0,
+                    0,
+                    LoggedTransaction.Protocol.OLDER,
+                    new LoggedTransaction.Times(
+                        0, 0, Time.EARLIEST, Time.LATEST, true, Long.MAX_VALUE)))
             .toList();
     TransactionAlignment alignment =
         new TransactionAlignment(

@@ -239,10 +239,9 @@ final class BusyProducer {
       long until = batches.get(i).firstOffset();
       if (from < until && (i == 0 || !batches.get(i - 1).isData())) {
         Set<Long> truly = new HashSet<>(startsOf(sequence));
-        truly.removeIf(
-            ms ->
-                placesByStartMs.get(ms).fromOffset() < from
-                    || placesByStartMs.get(ms).untilOffset() > until);
+        truly.removeIf(ms ->
+            placesByStartMs.get(ms).fromOffset() < from
+                || placesByStartMs.get(ms).untilOffset() > until);
         all.add(
             new Vanished(
                 startsOf(alignment.vanishedAt(from, any -> false)),

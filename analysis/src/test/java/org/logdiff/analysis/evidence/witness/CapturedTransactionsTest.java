@@ -54,12 +54,11 @@ class CapturedTransactionsTest {
           assertEquals(Basis.ONLY_TRANSACTION, said.orElseThrow().basis(), txn::toString);
         }
       }
-      said.ifPresent(
-          outcome ->
-              assertEquals(
-                  txn.get("outcome").asText(),
-                  outcome.isCommit() ? "COMMIT" : "ABORT",
-                  () -> txn + " " + outcome));
+      said.ifPresent(outcome ->
+          assertEquals(
+              txn.get("outcome").asText(),
+              outcome.isCommit() ? "COMMIT" : "ABORT",
+              () -> txn + " " + outcome));
     }
   }
 

@@ -181,21 +181,20 @@ class ClusterMetadataLogTest {
             "CHANGED 1050 3@6 [1, 2, 3] [1, 2, 3] true",
             "CHANGED 1060 3@6 [3, 2] [3] true"),
         events.stream()
-            .map(
-                event ->
-                    event.kind()
-                        + " "
-                        + event.timestampMs()
-                        + " "
-                        + event.leader()
-                        + "@"
-                        + event.leaderEpoch()
-                        + " "
-                        + event.replicas()
-                        + " "
-                        + event.isr()
-                        + " "
-                        + event.isUnclean())
+            .map(event ->
+                event.kind()
+                    + " "
+                    + event.timestampMs()
+                    + " "
+                    + event.leader()
+                    + "@"
+                    + event.leaderEpoch()
+                    + " "
+                    + event.replicas()
+                    + " "
+                    + event.isr()
+                    + " "
+                    + event.isUnclean())
             .toList());
     assertEquals(List.of(3, 2), log.replicas(FOO));
     assertEquals(List.of(), log.notes());
@@ -287,11 +286,10 @@ class ClusterMetadataLogTest {
   void weKnowTheSynonymsThatKafkaKnows() {
     Map<String, List<String>> kafka = new TreeMap<>();
     Map<String, List<String>> ours = new TreeMap<>();
-    ServerTopicConfigSynonyms.ALL_TOPIC_CONFIG_SYNONYMS.forEach(
-        (name, synonyms) -> {
-          kafka.put(name, synonyms.stream().map(synonym -> synonym.name()).toList());
-          ours.put(name, TopicConfigSynonyms.of(name));
-        });
+    ServerTopicConfigSynonyms.ALL_TOPIC_CONFIG_SYNONYMS.forEach((name, synonyms) -> {
+      kafka.put(name, synonyms.stream().map(synonym -> synonym.name()).toList());
+      ours.put(name, TopicConfigSynonyms.of(name));
+    });
     assertEquals(kafka, ours);
   }
 

@@ -236,10 +236,9 @@ final class Coordinator {
       long producerId, List<Written> left, ReadableOffsets readable, boolean isEndKnown) {
     List<CoordinatorEntry> entries =
         left.stream()
-            .filter(
-                record ->
-                    record.state().producerId() == producerId
-                        || record.state().previousProducerId() == producerId)
+            .filter(record ->
+                record.state().producerId() == producerId
+                    || record.state().previousProducerId() == producerId)
             .map(Coordinator::entry)
             .toList();
     return ProducerHistory.of(

@@ -108,10 +108,9 @@ class CoordinatorAgainstLogsTest {
 
   private static boolean hasRecord(ReplicaState replica, long offset) {
     return replica.batches().stream()
-        .anyMatch(
-            batch ->
-                (batch.marker().isPresent() && batch.baseOffset() == offset)
-                    || batch.records().stream().anyMatch(record -> record.offset() == offset));
+        .anyMatch(batch ->
+            (batch.marker().isPresent() && batch.baseOffset() == offset)
+                || batch.records().stream().anyMatch(record -> record.offset() == offset));
   }
 
   private static long lastMs(Aftermath aftermath) {

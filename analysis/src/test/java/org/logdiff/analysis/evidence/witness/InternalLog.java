@@ -85,14 +85,13 @@ public final class InternalLog {
             .setTransactionStartTimestampMs(state.startTimestampMs());
     state
         .partitions()
-        .forEach(
-            partition ->
-                value
-                    .transactionPartitions()
-                    .add(
-                        new TransactionLogValue.PartitionsSchema()
-                            .setTopic(partition.topic())
-                            .setPartitionIds(List.of(partition.partition()))));
+        .forEach(partition ->
+            value
+                .transactionPartitions()
+                .add(
+                    new TransactionLogValue.PartitionsSchema()
+                        .setTopic(partition.topic())
+                        .setPartitionIds(List.of(partition.partition()))));
     if (state.valueVersion() > 0) {
       value
           .setPreviousProducerId(state.previousProducerId())

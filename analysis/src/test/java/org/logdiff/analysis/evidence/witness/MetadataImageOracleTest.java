@@ -81,9 +81,8 @@ class MetadataImageOracleTest {
         topic.config().values().forEach(setting -> lines.add(line("TOPIC", setting)));
         topic
             .partitions()
-            .forEach(
-                (number, history) ->
-                    lines.add("partition " + topic.name() + " " + number + state(history.last())));
+            .forEach((number, history) ->
+                lines.add("partition " + topic.name() + " " + number + state(history.last())));
       }
     }
     log.brokerConfigChanges().stream()

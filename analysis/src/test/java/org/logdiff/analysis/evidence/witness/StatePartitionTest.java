@@ -56,10 +56,9 @@ class StatePartitionTest {
     assertEquals(
         all,
         entries.stream()
-            .map(
-                each ->
-                    new Coordinator.Written(
-                        each.offset(), each.timestampMs(), each.state(), each.leaderEpoch()))
+            .map(each ->
+                new Coordinator.Written(
+                    each.offset(), each.timestampMs(), each.state(), each.leaderEpoch()))
             .toList());
     for (CoordinatorEntry entry : entries) {
       assertEquals(

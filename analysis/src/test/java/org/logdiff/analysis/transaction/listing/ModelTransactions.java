@@ -62,12 +62,11 @@ final class ModelTransactions {
     for (ProducerEntry entry : replica.snapshots().lastEntry().getValue()) {
       entry
           .currentTxnFirstOffset()
-          .ifPresent(
-              first -> {
-                if (first < replica.logStartOffset()) {
-                  inherited.put(entry.producerId(), OptionalLong.of(first));
-                }
-              });
+          .ifPresent(first -> {
+            if (first < replica.logStartOffset()) {
+              inherited.put(entry.producerId(), OptionalLong.of(first));
+            }
+          });
     }
     return inherited;
   }
@@ -130,24 +129,21 @@ final class ModelTransactions {
     String data =
         transaction
             .data()
-            .map(
-                d ->
-                    " from %d, %d batches, %d empty, %d records, sees %d %d"
-                        .formatted(
-                            d.firstOffset(),
-                            d.batches(),
-                            d.emptyBatches(),
-                            d.records(),
-                            transaction.seen().readUncommitted(),
-                            transaction.seen().readCommitted()))
+            .map(d ->
+                " from %d, %d batches, %d empty, %d records, sees %d %d"
+                    .formatted(
+                        d.firstOffset(),
+                        d.batches(),
+                        d.emptyBatches(),
+                        d.records(),
+                        transaction.seen().readUncommitted(),
+                        transaction.seen().readCommitted()))
             .orElse(" lone");
     String end =
         transaction
             .end()
-            .map(
-                e ->
-                    " end %d e%d c%d"
-                        .formatted(e.offset(), e.producerEpoch(), e.coordinatorEpoch()))
+            .map(e ->
+                " end %d e%d c%d".formatted(e.offset(), e.producerEpoch(), e.coordinatorEpoch()))
             .orElse("");
     return what + data + end;
   }

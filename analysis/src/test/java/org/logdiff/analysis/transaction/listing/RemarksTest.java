@@ -215,12 +215,11 @@ class RemarksTest {
 
   private static List<String> lines(ReplicaTransactions listed) {
     return listed.transactions().stream()
-        .map(
-            t ->
-                ModelTransactions.line(t)
-                    + t.remarks().stream()
-                        .map(r -> "; " + r.kind().id() + " " + r.offset())
-                        .collect(Collectors.joining()))
+        .map(t ->
+            ModelTransactions.line(t)
+                + t.remarks().stream()
+                    .map(r -> "; " + r.kind().id() + " " + r.offset())
+                    .collect(Collectors.joining()))
         .toList();
   }
 }

@@ -52,11 +52,10 @@ class ReplicaTransactionsTest {
             check(replica, listed);
             listed
                 .transactions()
-                .forEach(
-                    t -> {
-                      protocols.add(t.protocol());
-                      t.remarks().forEach(remark -> met.add(remark.kind()));
-                    });
+                .forEach(t -> {
+                  protocols.add(t.protocol());
+                  t.remarks().forEach(remark -> met.add(remark.kind()));
+                });
           }
         });
     assertEquals(EnumSet.allOf(Protocol.class), protocols);
@@ -99,15 +98,14 @@ class ReplicaTransactionsTest {
         listed.standstill().isPresent());
     listed
         .standstill()
-        .ifPresent(
-            standstill -> {
-              assertEquals(all.waiting(), standstill.records());
-              assertEquals(
-                  replica.records().stream()
-                      .filter(record -> record.offset() >= replica.lastStableOffset())
-                      .count(),
-                  standstill.records());
-            });
+        .ifPresent(standstill -> {
+          assertEquals(all.waiting(), standstill.records());
+          assertEquals(
+              replica.records().stream()
+                  .filter(record -> record.offset() >= replica.lastStableOffset())
+                  .count(),
+              standstill.records());
+        });
   }
 
   private static ReplicaTransactions list(ReplicaState replica) {
@@ -149,12 +147,11 @@ class ReplicaTransactionsTest {
   /** A transaction in short, with its remarks. */
   private static List<String> lines(ReplicaTransactions listed) {
     return listed.transactions().stream()
-        .map(
-            t ->
-                ModelTransactions.line(t)
-                    + t.remarks().stream()
-                        .map(r -> "; " + r.kind().id() + " " + r.offset())
-                        .collect(Collectors.joining()))
+        .map(t ->
+            ModelTransactions.line(t)
+                + t.remarks().stream()
+                    .map(r -> "; " + r.kind().id() + " " + r.offset())
+                    .collect(Collectors.joining()))
         .toList();
   }
 

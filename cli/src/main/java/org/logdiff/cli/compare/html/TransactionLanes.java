@@ -32,11 +32,10 @@ final class TransactionLanes {
   void draw(TouchedTransactions transactions, List<Finding> findings) throws IOException {
     List<TouchedTransaction> listed =
         transactions.listed().stream()
-            .filter(
-                each ->
-                    each.outcome() == TouchedTransaction.Outcome.OPEN
-                        || !each.endLostOn().isEmpty()
-                        || findings.stream().anyMatch(finding -> isAbout(finding, each)))
+            .filter(each ->
+                each.outcome() == TouchedTransaction.Outcome.OPEN
+                    || !each.endLostOn().isEmpty()
+                    || findings.stream().anyMatch(finding -> isAbout(finding, each)))
             .toList();
     if (listed.isEmpty()) {
       return;
@@ -74,10 +73,9 @@ final class TransactionLanes {
     return finding.key() == null
         && Objects.equals(finding.producerId(), transaction.producerId())
         && LossDetail.recordsOf(finding)
-            .filter(
-                data ->
-                    data.first() <= transaction.data().last()
-                        && transaction.data().first() <= data.last())
+            .filter(data ->
+                data.first() <= transaction.data().last()
+                    && transaction.data().first() <= data.last())
             .isPresent();
   }
 

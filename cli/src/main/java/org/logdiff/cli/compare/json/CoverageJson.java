@@ -25,10 +25,8 @@ record CoverageJson(
             .toList(),
         coverage.isTiered(),
         coverage.unknown().stream()
-            .map(
-                each ->
-                    new UnknownJson(
-                        each.kind(), each.replicas(), each.words(), each.mayHideFault()))
+            .map(each ->
+                new UnknownJson(each.kind(), each.replicas(), each.words(), each.mayHideFault()))
             .toList());
   }
 }

@@ -29,11 +29,10 @@ record ImpactJson(
         impact.isLeader(),
         impact.statement().text(name -> keys.name(name, UnaryOperator.identity())),
         impact.statement().names().stream()
-            .map(
-                name ->
-                    new NameJson(
-                        Names.of(name.role()).replace('_', '-'),
-                        keys.name(name, UnaryOperator.identity())))
+            .map(name ->
+                new NameJson(
+                    Names.of(name.role()).replace('_', '-'),
+                    keys.name(name, UnaryOperator.identity())))
             .toList(),
         impact.offset(),
         impact.expectedOffset(),

@@ -122,10 +122,9 @@ public record IncidentJson(
         report.replicasNotCompared(),
         summary.gravestFirst().stream()
             .map(PartitionSummary::report)
-            .flatMap(
-                each ->
-                    LossJson.allOf(
-                        each, result.partition(each.partition()).assessment(), keys, lossesAlike))
+            .flatMap(each ->
+                LossJson.allOf(
+                    each, result.partition(each.partition()).assessment(), keys, lossesAlike))
             .toList(),
         result.plan().actions().stream().map(ActionJson::of).toList(),
         byHealth.get(false).stream().map(ComparedJson::of).toList(),

@@ -89,12 +89,11 @@ record LossFactsJson(
         loss.decided().map(PeriodJson::of).orElse(null),
         ConsumersJson.of(loss),
         loss.removedValues()
-            .map(
-                values ->
-                    new RemovedJson(
-                        values.count(),
-                        values.isCountExact(),
-                        values.isProven() ? "proven" : "probable"))
+            .map(values ->
+                new RemovedJson(
+                    values.count(),
+                    values.isCountExact(),
+                    values.isProven() ? "proven" : "probable"))
             .orElse(null),
         loss.indexEntries().stream()
             .map(entry -> new IndexEntryJson(entry.replica(), Names.of(entry.aborted())))

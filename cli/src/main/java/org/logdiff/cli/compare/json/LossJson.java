@@ -123,14 +123,12 @@ record LossJson(
       KeyDisclosure keys,
       Map<String, Integer> earlier) {
     return entries(report, assessment)
-        .map(
-            group -> {
-              int alike =
-                  earlier.merge(
-                      group.first().kind().id() + " " + group.first().replica(), 1, Integer::sum);
-              return of(
-                  group, report, assessment, keys, alike <= WITH_EXAMPLES ? FindingGroup.FEW : 0);
-            });
+        .map(group -> {
+          int alike =
+              earlier.merge(
+                  group.first().kind().id() + " " + group.first().replica(), 1, Integer::sum);
+          return of(group, report, assessment, keys, alike <= WITH_EXAMPLES ? FindingGroup.FEW : 0);
+        });
   }
 
   /** The findings of each entry, in the order of the first screen. */
@@ -140,11 +138,10 @@ record LossJson(
         .findingsByCause()
         .forEach(cause -> cause.forEach(each -> ranks.put(each.finding(), ranks.size())));
     return FindingGroup.of(report.findings()).stream()
-        .flatMap(
-            group ->
-                group.first().key() != null || group.count() > SINGLE_ENTRIES
-                    ? Stream.of(group)
-                    : group.findings().stream().map(each -> new FindingGroup(List.of(each))))
+        .flatMap(group ->
+            group.first().key() != null || group.count() > SINGLE_ENTRIES
+                ? Stream.of(group)
+                : group.findings().stream().map(each -> new FindingGroup(List.of(each))))
         .sorted(Comparator.comparing(group -> ranks.get(group.first())));
   }
 
@@ -184,10 +181,8 @@ record LossJson(
         otherCauses(first),
         first.timeline().stream()
             .filter(TimelineEntry::isAbsence)
-            .map(
-                absence ->
-                    OutageJson.of(
-                        absence, findings.stream().allMatch(LossDetail::hasOnlyOneOutage)))
+            .map(absence ->
+                OutageJson.of(absence, findings.stream().allMatch(LossDetail::hasOnlyOneOutage)))
             .toList(),
         loss.offsets().map(offsets -> Names.of(offsets.span())).orElse(null),
         loss.likeliestOffsets().map(Names::of).orElse(null),
@@ -230,13 +225,12 @@ record LossJson(
     return each.stream().anyMatch(keys -> keys == null || !keys.isCountExact())
         ? Optional.empty()
         : each.stream()
-            .reduce(
-                (one, other) ->
-                    new LossDetail.Keys(
-                        List.of(),
-                        one.count() + other.count(),
-                        true,
-                        KeyListDigest.sum(one.digest(), other.digest())));
+            .reduce((one, other) ->
+                new LossDetail.Keys(
+                    List.of(),
+                    one.count() + other.count(),
+                    true,
+                    KeyListDigest.sum(one.digest(), other.digest())));
   }
 
   /** Each group once, with its gravest standing; null if no committed offsets were read. */
@@ -247,10 +241,9 @@ record LossJson(
     return readers == null
         ? null
         : readers.stream()
-            .filter(
-                reader ->
-                    !Collections.disjoint(fingerprints, reader.fingerprints())
-                        && named.add(reader.group()))
+            .filter(reader ->
+                !Collections.disjoint(fingerprints, reader.fingerprints())
+                    && named.add(reader.group()))
             .map(reader -> new GroupJson(reader.group(), Names.hyphenated(reader.standing())))
             .toList();
   }

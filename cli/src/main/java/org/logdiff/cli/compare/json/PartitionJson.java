@@ -116,11 +116,10 @@ record PartitionJson(
             .toList(),
         report.transactions().listed().stream().map(TouchedTransactionJson::of).toList(),
         report.transactions().notListed(),
-        listed.map(
-            (each, example) -> {
-              counter.run();
-              return FindingJson.of(each, remedies.of(example), keys);
-            }),
+        listed.map((each, example) -> {
+          counter.run();
+          return FindingJson.of(each, remedies.of(example), keys);
+        }),
         report.findingsNotListed() + listed.notListed(),
         report.findingsKnown(),
         report.background().readers() == null

@@ -48,10 +48,9 @@ public record StateSummaryJson(
         orNull(state.run().resumedRunMs()),
         state.partitions().keySet().stream()
             .filter(each -> each != Standing.CONSISTENT && each != Standing.INCONSISTENT)
-            .flatMap(
-                each ->
-                    names(state.partitions().get(each), showsNames).stream()
-                        .map(name -> new OpenJson(name, Names.hyphenated(each))))
+            .flatMap(each ->
+                names(state.partitions().get(each), showsNames).stream()
+                    .map(name -> new OpenJson(name, Names.hyphenated(each))))
             .toList(),
         names(state.run().overBudget(), showsNames),
         names(state.vanished(), showsNames),

@@ -70,11 +70,10 @@ record DecisionRows(Plan plan, RecordDecoder decoder) {
 
   private List<Assessment> gated() {
     return plan.actions().stream()
-        .flatMap(
-            action ->
-                PlanScript.targetsOfTopics(action).stream()
-                    .map(Target::assessment)
-                    .filter(each -> isGated(action, each)))
+        .flatMap(action ->
+            PlanScript.targetsOfTopics(action).stream()
+                .map(Target::assessment)
+                .filter(each -> isGated(action, each)))
         .distinct()
         .toList();
   }
@@ -86,11 +85,8 @@ record DecisionRows(Plan plan, RecordDecoder decoder) {
   List<String> savedRows() {
     return Stream.concat(partitionsOf(ClusterAction.SAVE_DISPUTED_VALUES), gated().stream())
         .distinct()
-        .map(
-            each ->
-                row(
-                    each,
-                    Integer.toString(needsSavedValues(each) ? DifferingValues.count(each) : 0)))
+        .map(each ->
+            row(each, Integer.toString(needsSavedValues(each) ? DifferingValues.count(each) : 0)))
         .toList();
   }
 
@@ -116,13 +112,12 @@ record DecisionRows(Plan plan, RecordDecoder decoder) {
     script.table(
         "sample_partitions",
         sampled().stream()
-            .map(
-                each ->
-                    row(
-                        each,
-                        PlanScript.ids(leadersAfterSome(each)),
-                        sources(each),
-                        PlanScript.ids(extra(each).holders())))
+            .map(each ->
+                row(
+                    each,
+                    PlanScript.ids(leadersAfterSome(each)),
+                    sources(each),
+                    PlanScript.ids(extra(each).holders())))
             .toList());
     script.table(
         "sample_keys",
@@ -138,9 +133,8 @@ record DecisionRows(Plan plan, RecordDecoder decoder) {
     return Stream.of(ClusterAction.REBUILD_BY_REASSIGNMENT, ClusterAction.REBUILD_ON_DISK)
         .flatMap(this::partitionsOf)
         .distinct()
-        .map(
-            each ->
-                row(each, new RebuildRow(groundOf(each, asked), copiesWithValues(each)).columns()))
+        .map(each ->
+            row(each, new RebuildRow(groundOf(each, asked), copiesWithValues(each)).columns()))
         .toList();
   }
 

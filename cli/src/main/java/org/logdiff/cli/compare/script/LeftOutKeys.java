@@ -79,11 +79,10 @@ final class LeftOutKeys {
   List<String> omissions() {
     List<String> omissions = new ArrayList<>();
     new TreeMap<>(byReason)
-        .forEach(
-            (why, keys) ->
-                omissions.add(
-                    "%s of %s, since %s. See the plan in the comments of this script."
-                        .formatted(Figures.count(keys.size(), "key"), partition.partition(), why)));
+        .forEach((why, keys) ->
+            omissions.add(
+                "%s of %s, since %s. See the plan in the comments of this script."
+                    .formatted(Figures.count(keys.size(), "key"), partition.partition(), why)));
     if (partition.hasUnlistedFindings()) {
       omissions.add(PlanScript.unlisted(partition));
     }

@@ -68,10 +68,9 @@ public final class MisdirectedScript {
       rights.addAll(List.of("Read " + topic.name(), "Write " + topic.name()));
       topic
           .partitions()
-          .forEach(
-              each ->
-                  searched.add(
-                      topic.name() + " " + each.partition().partition() + " " + each.endOffset()));
+          .forEach(each ->
+              searched.add(
+                  topic.name() + " " + each.partition().partition() + " " + each.endOffset()));
     }
     script.identity(
         topics.values().stream().flatMap(topic -> topic.clusterId().stream()).findFirst(),
@@ -117,11 +116,9 @@ public final class MisdirectedScript {
       answer.all().stream()
           .map(each -> each.key().bytes())
           .filter(bytes -> !bytes.equals(left.key().bytes()))
-          .forEach(
-              bytes ->
-                  otherSerializations.add(
-                      new Row(topic, partition, offset, Messages.tombstone(bytes, List.of()))
-                          .line()));
+          .forEach(bytes ->
+              otherSerializations.add(
+                  new Row(topic, partition, offset, Messages.tombstone(bytes, List.of())).line()));
     }
   }
 }

@@ -30,12 +30,11 @@ final class OtherWays {
             plan.actionsAndAlternatives(),
             ClusterAction.MOVE_LEADERSHIP,
             ClusterAction.REBUILD_BY_REASSIGNMENT)
-        .map(
-            target ->
-                "  "
-                    + target.partition()
-                    + ": "
-                    + way(target, rebuilds.containsKey(target.partition())))
+        .map(target ->
+            "  "
+                + target.partition()
+                + ": "
+                + way(target, rebuilds.containsKey(target.partition())))
         .distinct()
         .forEach(lines::add);
     return lines;

@@ -195,10 +195,9 @@ public final class PlanScript {
   private static List<String> withoutRepair(Plan plan, Collection<Assessment> repaired) {
     Set<String> topics =
         plan.actions().stream()
-            .filter(
-                action ->
-                    action.type() == ClusterAction.PAUSE_COMPACTION
-                        || action.type() == ClusterAction.RESUME_COMPACTION)
+            .filter(action ->
+                action.type() == ClusterAction.PAUSE_COMPACTION
+                    || action.type() == ClusterAction.RESUME_COMPACTION)
             .flatMap(action -> action.assessments().stream())
             .map(Assessment::topic)
             .collect(Collectors.toSet());
@@ -239,10 +238,9 @@ public final class PlanScript {
       // A topic that an earlier round has paused must stay so, and is paused again if need be.
       List<Target> paused =
           plan.actions().stream()
-              .filter(
-                  action ->
-                      action.type() == ClusterAction.PAUSE_COMPACTION
-                          || action.type() == ClusterAction.RESUME_COMPACTION)
+              .filter(action ->
+                  action.type() == ClusterAction.PAUSE_COMPACTION
+                      || action.type() == ClusterAction.RESUME_COMPACTION)
               .flatMap(action -> targetsOfTopics(action).stream())
               .toList();
       boolean isPauseDue = !paused.isEmpty();
@@ -298,12 +296,11 @@ public final class PlanScript {
     private void addConfirmationBefore(Action action) {
       List<Assessment> unconfirmed =
           action.targets().stream()
-              .filter(
-                  each ->
-                      action.phase() == Phase.REBUILD
-                          ? each.awaitsConfirmation()
-                          : each.preconditions().contains(Precondition.FAULT_CONFIRMED)
-                              && !asked.contains(each.assessment()))
+              .filter(each ->
+                  action.phase() == Phase.REBUILD
+                      ? each.awaitsConfirmation()
+                      : each.preconditions().contains(Precondition.FAULT_CONFIRMED)
+                          && !asked.contains(each.assessment()))
               .map(Target::assessment)
               .toList();
       asked.addAll(unconfirmed);
@@ -356,11 +353,10 @@ public final class PlanScript {
       }
       List<String> rows =
           targetsOfTopics(action).stream()
-              .map(
-                  each ->
-                      partition(each.assessment())
-                          + " "
-                          + lastStarts.getOrDefault(each.partition(), -1L))
+              .map(each ->
+                  partition(each.assessment())
+                      + " "
+                      + lastStarts.getOrDefault(each.partition(), -1L))
               .toList();
       return Optional.of(new Call("marker_by_hand", rows).with(script.lines(PlanWords.of(action))));
     }
@@ -633,10 +629,9 @@ public final class PlanScript {
   /** The comparison's plan goes on after the check of a copy, and asks for its result in time. */
   private static boolean isRepairedOnceConfirmed(Action check) {
     return check.targets().stream()
-        .allMatch(
-            each ->
-                each.assessment().isCompared()
-                    && each.findings().stream().anyMatch(Finding::mayBeOfIncompleteCopy));
+        .allMatch(each ->
+            each.assessment().isCompared()
+                && each.findings().stream().anyMatch(Finding::mayBeOfIncompleteCopy));
   }
 
   /** The script must not end as if it had made a change that it has only shown. */

@@ -30,10 +30,9 @@ record Postponable(Plan plan) {
    */
   Set<Assessment> needingAllBrokers() {
     Set<Assessment> needing =
-        partitions(
-            action ->
-                action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
-                    || action.type() == ClusterAction.SAVE_DISPUTED_VALUES);
+        partitions(action ->
+            action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT
+                || action.type() == ClusterAction.SAVE_DISPUTED_VALUES);
     needing.removeAll(partitions(Postponable::startsBroker));
     return needing;
   }

@@ -153,9 +153,8 @@ final class ScriptText {
         LazyList.concat(
             Stream.concat(
                     partitions.stream()
-                        .map(
-                            each ->
-                                FurtherKeys.muting(each.facts().knownFindings(), each.findings())),
+                        .map(each ->
+                            FurtherKeys.muting(each.facts().knownFindings(), each.findings())),
                     Stream.of(accepted))
                 .toList()));
   }

@@ -37,11 +37,10 @@ public final class ScriptedKeys {
     }
     List<String> reasons =
         leftOutByReason.entrySet().stream()
-            .map(
-                each ->
-                    (leftOutByReason.size() == 1 ? "" : each.getValue() + " ")
-                        + "because "
-                        + each.getKey())
+            .map(each ->
+                (leftOutByReason.size() == 1 ? "" : each.getValue() + " ")
+                    + "because "
+                    + each.getKey())
             .toList();
     return Optional.of(
         "the script leaves out %s of %s%s. See its comments."

@@ -247,10 +247,8 @@ public final class ComparisonSummary {
         new NotExaminedLines()
             .add(
                 report.notExamined().stream()
-                    .filter(
-                        note ->
-                            !ElectionLines.tells(note)
-                                && !note.has(NotExamined.Cause.REST_OF_BROKER))
+                    .filter(note ->
+                        !ElectionLines.tells(note) && !note.has(NotExamined.Cause.REST_OF_BROKER))
                     .toList());
     partitions.forEach(
         each -> gaps.add(partitions.size() > 1 ? each.partition() : null, gaps(each)));
@@ -374,10 +372,9 @@ public final class ComparisonSummary {
   private Optional<Paragraph> impacts(KeyLine keys, int most, boolean isAboveProof) {
     List<Map.Entry<String, Impact>> all =
         unwell.stream()
-            .flatMap(
-                each ->
-                    ImpactRuns.examples(each.background().impacts()).stream()
-                        .map(one -> Map.entry(each.partition(), one)))
+            .flatMap(each ->
+                ImpactRuns.examples(each.background().impacts()).stream()
+                    .map(one -> Map.entry(each.partition(), one)))
             .sorted(
                 Map.Entry.comparingByValue(
                     Comparator.comparing(
@@ -460,12 +457,11 @@ public final class ComparisonSummary {
     return unwell.stream()
         .filter(each -> each.background().premises().brokerLogs() != null)
         .min(Comparator.comparing(each -> each.background().premises().question() == null))
-        .map(
-            each ->
-                (partitions.size() > 1 ? "For " + each.partition() + ", the" : "The")
-                    + " brokers' logs "
-                    + each.background().premises().brokerLogs()
-                    + ".");
+        .map(each ->
+            (partitions.size() > 1 ? "For " + each.partition() + ", the" : "The")
+                + " brokers' logs "
+                + each.background().premises().brokerLogs()
+                + ".");
   }
 
   /** What the operator has stated, where it made a difference or was contradicted. */
@@ -500,10 +496,9 @@ public final class ComparisonSummary {
   private Optional<String> unseenBeginnings() {
     List<String> names =
         partitions.stream()
-            .filter(
-                each ->
-                    each.notExamined().stream()
-                        .anyMatch(note -> note.has(NotExamined.Cause.UNSEEN_BEGINNING)))
+            .filter(each ->
+                each.notExamined().stream()
+                    .anyMatch(note -> note.has(NotExamined.Cause.UNSEEN_BEGINNING)))
             .map(PartitionReport::partition)
             .toList();
     return names.isEmpty() || report.verdict() != Verdict.CONSISTENT

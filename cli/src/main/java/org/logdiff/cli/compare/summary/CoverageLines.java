@@ -68,23 +68,21 @@ public final class CoverageLines {
       partition.replicas().forEach(replica -> all.add(replica.name()));
       partition.background().coverage().unknown().stream()
           .filter(Coverage.UnknownEvidence::mayHideFault)
-          .forEach(
-              unknown ->
-                  lacking
-                      .computeIfAbsent(unknown.words(), words -> new TreeSet<>())
-                      .addAll(unknown.replicas()));
+          .forEach(unknown ->
+              lacking
+                  .computeIfAbsent(unknown.words(), words -> new TreeSet<>())
+                  .addAll(unknown.replicas()));
     }
     if (!lacking.isEmpty()) {
       lines.add(
           lacking.entrySet().stream()
-              .map(
-                  kind ->
-                      kind.getKey()
-                          + (kind.getValue().equals(all)
-                              ? ""
-                              : " ("
-                                  + Words.some(List.copyOf(kind.getValue()), FindingGroup.FEW)
-                                  + ")"))
+              .map(kind ->
+                  kind.getKey()
+                      + (kind.getValue().equals(all)
+                          ? ""
+                          : " ("
+                              + Words.some(List.copyOf(kind.getValue()), FindingGroup.FEW)
+                              + ")"))
               .collect(Collectors.joining(", ", "Compared without: ", ".")));
     }
     // Where further replicas are likely, the first line has said so.
@@ -92,10 +90,9 @@ public final class CoverageLines {
         && !NotCompared.areMoreLikely(partitions)
         && partitions.stream()
             .map(partition -> partition.background().coverage())
-            .allMatch(
-                coverage ->
-                    coverage.replicasAssigned() == null
-                        && (coverage.isTiered() || !coverage.unknown().isEmpty()))) {
+            .allMatch(coverage ->
+                coverage.replicasAssigned() == null
+                    && (coverage.isTiered() || !coverage.unknown().isEmpty()))) {
       lines.add("There may be more replicas: the files do not say.");
     }
     return lines;

@@ -53,18 +53,17 @@ record ElectionLines(ComparisonReport report) {
     List<String> sentences = new ArrayList<>();
     byReason.entrySet().stream()
         .limit(most)
-        .forEach(
-            each ->
-                sentences.add(
-                    "In "
-                        + Words.some(
-                            each.getValue(),
-                            room.isTight()
-                                ? 1
-                                : PARTITIONS_NAMED / Math.min(MOST_POINTS, byReason.size()))
-                        + ", "
-                        + each.getKey()
-                        + "."));
+        .forEach(each ->
+            sentences.add(
+                "In "
+                    + Words.some(
+                        each.getValue(),
+                        room.isTight()
+                            ? 1
+                            : PARTITIONS_NAMED / Math.min(MOST_POINTS, byReason.size()))
+                    + ", "
+                    + each.getKey()
+                    + "."));
     if (sentences.isEmpty()) {
       return Optional.empty();
     }
@@ -79,22 +78,20 @@ record ElectionLines(ComparisonReport report) {
   private Optional<String> uncleanElection() {
     List<String> losses =
         report.partitions().stream()
-            .flatMap(
-                each ->
-                    each
-                        .background()
-                        .placement()
-                        .lostByUncleanElection()
-                        .map(offsets -> Phrases.offsets(offsets) + " of " + each.partition())
-                        .stream())
+            .flatMap(each ->
+                each
+                    .background()
+                    .placement()
+                    .lostByUncleanElection()
+                    .map(offsets -> Phrases.offsets(offsets) + " of " + each.partition())
+                    .stream())
             .toList();
     if (losses.isEmpty()) {
       return offline()
           .filter(NotExamined::leavesVerdictOpen)
           .findFirst()
-          .map(
-              any ->
-                  "An unclean election would lose the records that only an eligible replica has.");
+          .map(any ->
+              "An unclean election would lose the records that only an eligible replica has.");
     }
     return Optional.of(
         "An unclean election would lose "

@@ -110,13 +110,12 @@ public record Loss(List<PlacedFinding> findings) {
         || all().anyMatch(MissedKinds::mayBeTombstone)) {
       return ofReplica;
     }
-    return ofReplica.map(
-        words ->
-            hasOpenType
-                ? "the loss is proven, but the marker's type is not"
-                : partition.keyRepair().isPresent() && partition.correct().isEmpty()
-                    ? "the loss is proven"
-                    : words);
+    return ofReplica.map(words ->
+        hasOpenType
+            ? "the loss is proven, but the marker's type is not"
+            : partition.keyRepair().isPresent() && partition.correct().isEmpty()
+                ? "the loss is proven"
+                : words);
   }
 
   /** Whether the files fit another kind too. The other facts hold for {@link #kind}. */
@@ -148,11 +147,10 @@ public record Loss(List<PlacedFinding> findings) {
   public Optional<OffsetRange> likeliestOffsets() {
     return LossDetail.span(
             all()
-                .flatMap(
-                    finding ->
-                        finding.offset() == null
-                            ? finding.candidateOffsets().stream()
-                            : Stream.of(new OffsetRange(finding.offset(), finding.offset()))))
+                .flatMap(finding ->
+                    finding.offset() == null
+                        ? finding.candidateOffsets().stream()
+                        : Stream.of(new OffsetRange(finding.offset(), finding.offset()))))
         .filter(span -> !offsets().map(Offsets::span).equals(Optional.of(span)));
   }
 
@@ -264,9 +262,8 @@ public record Loss(List<PlacedFinding> findings) {
    */
   public Optional<Long> ledMs() {
     return all()
-        .filter(
-            each ->
-                Symptom.of(each) != Symptom.NONE_SEEN && !KindMeaning.of(each).isOfReplicaBehind())
+        .filter(each ->
+            Symptom.of(each) != Symptom.NONE_SEEN && !KindMeaning.of(each).isOfReplicaBehind())
         .map(each -> each.detail().loss().ledMs())
         .filter(Objects::nonNull)
         .min(Comparator.naturalOrder());

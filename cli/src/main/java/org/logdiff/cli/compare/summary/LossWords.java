@@ -128,10 +128,9 @@ public final class LossWords {
         + ". "
         + leadership(placement)
         + loss.ledMs()
-            .filter(
-                ms ->
-                    !loss.leaderSinceMs().equals(Optional.of(ms))
-                        && (!loss.first().isOnLeader() || loss.firstLedMs().isPresent()))
+            .filter(ms ->
+                !loss.leaderSinceMs().equals(Optional.of(ms))
+                    && (!loss.first().isOnLeader() || loss.firstLedMs().isPresent()))
             .map(ms -> " " + capital(led(loss, ms, "")))
             .orElse("");
   }
@@ -301,13 +300,8 @@ public final class LossWords {
       case COMMITTED_HIDDEN -> does("hide") + " committed records.";
       case STUCK ->
           loss.heldOffset()
-              .map(
-                  offset ->
-                      "The last stable offset of "
-                          + loss.replica()
-                          + " is stuck at "
-                          + offset
-                          + ".")
+              .map(offset ->
+                  "The last stable offset of " + loss.replica() + " is stuck at " + offset + ".")
               .orElse(
                   loss.replica()
                       + (isOne()

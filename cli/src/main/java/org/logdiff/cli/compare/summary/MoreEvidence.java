@@ -33,10 +33,9 @@ final class MoreEvidence {
             .toList();
     boolean isKindOpen =
         unnamed.stream()
-            .anyMatch(
-                finding ->
-                    finding.kind() == FindingKind.LOST_END_MARKER
-                        || MissedKinds.choice(finding).isPresent());
+            .anyMatch(finding ->
+                finding.kind() == FindingKind.LOST_END_MARKER
+                    || MissedKinds.choice(finding).isPresent());
     return unnamed.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -70,10 +69,9 @@ final class MoreEvidence {
             .orElse(" that cover it.");
     boolean mayHaveMetadataLog =
         partition.facts().comparison().coverage().unknown().stream()
-            .anyMatch(
-                each ->
-                    each.kind().equals(EvidenceKind.METADATA.id())
-                        && each.replicas().size() == partition.replicas().size());
+            .anyMatch(each ->
+                each.kind().equals(EvidenceKind.METADATA.id())
+                    && each.replicas().size() == partition.replicas().size());
     if (!mayHaveMetadataLog) {
       return "To see when the outage was, add --broker-logs" + period;
     }

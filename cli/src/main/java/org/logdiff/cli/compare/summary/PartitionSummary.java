@@ -123,11 +123,10 @@ public final class PartitionSummary {
     return ImpactRuns.examples(report.background().impacts()).stream()
         .filter(impact -> impact.kind() == Impact.Kind.COORDINATOR_CANNOT_LOAD && impact.isLeader())
         .findFirst()
-        .map(
-            any ->
-                "Happening now: the group coordinator cannot load "
-                    + name()
-                    + ", so its groups are down.");
+        .map(any ->
+            "Happening now: the group coordinator cannot load "
+                + name()
+                + ", so its groups are down.");
   }
 
   /**

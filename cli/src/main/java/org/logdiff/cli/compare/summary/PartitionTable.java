@@ -88,10 +88,9 @@ public record PartitionTable(List<Line> lines) {
     }
     List<String> faults =
         others.stream()
-            .map(
-                each ->
-                    each.finding().kind().id()
-                        + mark(each.finding().certainty() != FindingCertainty.PROBABLE))
+            .map(each ->
+                each.finding().kind().id()
+                    + mark(each.finding().certainty() != FindingCertainty.PROBABLE))
             .distinct()
             .toList();
     return new Line(
@@ -165,11 +164,9 @@ public record PartitionTable(List<Line> lines) {
             .collect(Collectors.partitioningBy(each -> Lack.of(each.finding()).isMarker()));
     List<String> counts = new ArrayList<>(counted(byKind.get(true)));
     RemovedValues.of(findings)
-        .ifPresent(
-            values ->
-                counts.add(
-                    count(values.count(), values.isCountExact(), "value")
-                        + mark(values.isProven())));
+        .ifPresent(values ->
+            counts.add(
+                count(values.count(), values.isCountExact(), "value") + mark(values.isProven())));
     counts.addAll(counted(byKind.get(false)));
     return counts;
   }
@@ -183,17 +180,16 @@ public record PartitionTable(List<Line> lines) {
                     each -> each.finding().certainty() == FindingCertainty.PROVEN));
     return Stream.of(true, false)
         .filter(isProven -> !byProof.get(isProven).isEmpty())
-        .map(
-            isProven -> {
-              Loss loss = new Loss(byProof.get(isProven));
-              String name =
-                  !loss.kind().isMarker()
-                      ? "tombstone"
-                      : loss.kind().isKnownMarker() && !loss.isKindInDoubt()
-                          ? loss.kind().name()
-                          : "marker";
-              return count(loss.count(), loss.isCountExact(), name) + mark(isProven);
-            })
+        .map(isProven -> {
+          Loss loss = new Loss(byProof.get(isProven));
+          String name =
+              !loss.kind().isMarker()
+                  ? "tombstone"
+                  : loss.kind().isKnownMarker() && !loss.isKindInDoubt()
+                      ? loss.kind().name()
+                      : "marker";
+          return count(loss.count(), loss.isCountExact(), name) + mark(isProven);
+        })
         .toList();
   }
 

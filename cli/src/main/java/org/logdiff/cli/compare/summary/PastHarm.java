@@ -58,10 +58,9 @@ final class PastHarm {
         .flatMap(List::stream)
         .filter(reader -> reader.standing() == GroupStanding.Standing.HAS_READ)
         .findFirst()
-        .map(
-            any ->
-                ReaderLines.isProvenRead(List.of(report))
-                    ? " Wrong data has already been read."
-                    : " Wrong data has probably been read.");
+        .map(any ->
+            ReaderLines.isProvenRead(List.of(report))
+                ? " Wrong data has already been read."
+                : " Wrong data has probably been read.");
   }
 }

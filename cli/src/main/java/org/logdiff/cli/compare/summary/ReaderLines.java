@@ -52,12 +52,11 @@ public final class ReaderLines {
       List<GroupStanding> readers = partition.background().readers();
       if (readers != null && !partition.findings().isEmpty()) {
         isKnown |= !readers.isEmpty();
-        readers.forEach(
-            reader ->
-                gravest.merge(
-                    reader.group(),
-                    reader.standing(),
-                    (one, other) -> one.compareTo(other) <= 0 ? one : other));
+        readers.forEach(reader ->
+            gravest.merge(
+                reader.group(),
+                reader.standing(),
+                (one, other) -> one.compareTo(other) <= 0 ? one : other));
       }
     }
     Map<GroupStanding.Standing, List<String>> groups = new EnumMap<>(GroupStanding.Standing.class);
@@ -83,16 +82,13 @@ public final class ReaderLines {
     List<String> groups =
         partitions.stream()
             .filter(each -> each.background().readers() != null)
-            .flatMap(
-                each ->
-                    each.findings().stream()
-                        .filter(KindTable::lacksBeginning)
-                        .flatMap(
-                            finding ->
-                                each.background().readers().stream()
-                                    .filter(
-                                        reader ->
-                                            reader.fingerprints().contains(finding.fingerprint()))))
+            .flatMap(each ->
+                each.findings().stream()
+                    .filter(KindTable::lacksBeginning)
+                    .flatMap(finding ->
+                        each.background().readers().stream()
+                            .filter(
+                                reader -> reader.fingerprints().contains(finding.fingerprint()))))
             .map(GroupStanding::group)
             .distinct()
             .sorted()
@@ -135,11 +131,10 @@ public final class ReaderLines {
   private static String where(List<PartitionReport> partitions, GroupStanding.Standing standing) {
     List<String> names =
         partitions.stream()
-            .filter(
-                each ->
-                    each.background().readers() != null
-                        && each.background().readers().stream()
-                            .anyMatch(reader -> reader.standing() == standing))
+            .filter(each ->
+                each.background().readers() != null
+                    && each.background().readers().stream()
+                        .anyMatch(reader -> reader.standing() == standing))
             .map(PartitionReport::partition)
             .toList();
     return names.size() <= 2 ? Words.and(names) : names.size() + " partitions";
@@ -149,10 +144,9 @@ public final class ReaderLines {
   static boolean isProvenRead(List<PartitionReport> partitions) {
     return partitions.stream()
         .filter(each -> each.background().readers() != null)
-        .filter(
-            each ->
-                each.background().readers().stream()
-                    .anyMatch(reader -> reader.standing() == GroupStanding.Standing.HAS_READ))
+        .filter(each ->
+            each.background().readers().stream()
+                .anyMatch(reader -> reader.standing() == GroupStanding.Standing.HAS_READ))
         .allMatch(each -> FindingCertainty.of(each.findings()) == FindingCertainty.PROVEN);
   }
 }

@@ -140,9 +140,8 @@ public final class TextRenderer {
               partition.behind().stream().map(replica -> replica.name() + " is behind"),
               partition.report().notExamined().stream()
                   .map(gap -> NotExaminedSection.lead(gap) + NotExaminedSection.line(gap)))
-          .forEach(
-              remark ->
-                  byRemark.computeIfAbsent(remark, key -> new ArrayList<>()).add(partition.name()));
+          .forEach(remark ->
+              byRemark.computeIfAbsent(remark, key -> new ArrayList<>()).add(partition.name()));
     }
     for (Map.Entry<String, List<String>> remark : byRemark.entrySet()) {
       page.item(2, "- ", Words.some(remark.getValue(), FindingGroup.FEW) + ": " + remark.getKey());

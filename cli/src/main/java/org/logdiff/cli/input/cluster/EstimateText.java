@@ -40,10 +40,9 @@ record EstimateText(Path folder, ScratchSpace scratch) {
   private static Optional<String> onDemand(FetchEstimate estimate) {
     return Optional.of(estimate.onDemandBytes())
         .filter(bytes -> bytes > 0)
-        .map(
-            bytes ->
-                "Of the coordinators' topics, %s are fetched only if the answer needs them."
-                    .formatted(Figures.bytes(bytes)));
+        .map(bytes ->
+            "Of the coordinators' topics, %s are fetched only if the answer needs them."
+                .formatted(Figures.bytes(bytes)));
   }
 
   private static String partitions(FetchEstimate estimate) {

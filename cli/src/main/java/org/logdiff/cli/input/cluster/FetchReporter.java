@@ -81,10 +81,9 @@ final class FetchReporter implements FetchProgress {
       return;
     }
     bar.advanced(step, bytesDone, bytesTotal);
-    printIfDue(
-        elapsedMs ->
-            "; now at %s, %d%%"
-                .formatted(step, Math.min(100, 100 * bytesDone / Math.max(1, bytesTotal))));
+    printIfDue(elapsedMs ->
+        "; now at %s, %d%%"
+            .formatted(step, Math.min(100, 100 * bytesDone / Math.max(1, bytesTotal))));
   }
 
   @Override
@@ -100,11 +99,10 @@ final class FetchReporter implements FetchProgress {
   private void show() {
     double share = estimate == null ? 0 : share();
     bar.advanced(FETCHING, doneBytes, share > 0 ? (long) (doneBytes / share) : totalBytes);
-    printIfDue(
-        elapsedMs ->
-            share > 0 && share < 1
-                ? "; about " + seconds((long) (elapsedMs * (1 - share) / share)) + " left"
-                : "");
+    printIfDue(elapsedMs ->
+        share > 0 && share < 1
+            ? "; about " + seconds((long) (elapsedMs * (1 - share) / share)) + " left"
+            : "");
   }
 
   private void printIfDue(LongFunction<String> ending) {

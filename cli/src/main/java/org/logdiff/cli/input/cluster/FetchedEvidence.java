@@ -251,11 +251,10 @@ public final class FetchedEvidence implements AutoCloseable {
 
   /** Fetches all that the plan names, and keeps it. */
   public void fetchAll() throws IOException {
-    showing(
-        () -> {
-          fetch.run();
-          return null;
-        });
+    showing(() -> {
+      fetch.run();
+      return null;
+    });
   }
 
   /** Lists the partitions for a fetch that keeps only a few of them at a time. */
@@ -289,16 +288,15 @@ public final class FetchedEvidence implements AutoCloseable {
       EarlyNotices notices)
       throws IOException {
     bar.use(notices);
-    return showing(
-        () ->
-            new StreamedComparison<>(stream, Comparison.inParts(console.view(), request, reporter))
-                .run(
-                    isKept,
-                    report -> {
-                      long bytes = fetch.fetchedBytes();
-                      notices.planned(() -> bytes);
-                      bar.found(report);
-                    }));
+    return showing(() ->
+        new StreamedComparison<>(stream, Comparison.inParts(console.view(), request, reporter))
+            .run(
+                isKept,
+                report -> {
+                  long bytes = fetch.fetchedBytes();
+                  notices.planned(() -> bytes);
+                  bar.found(report);
+                }));
   }
 
   /**
@@ -309,11 +307,10 @@ public final class FetchedEvidence implements AutoCloseable {
    */
   public Result<RiskReport> assess(ClusterStream stream, RiskRequest request, LongSupplier clock)
       throws IOException {
-    return showing(
-        () ->
-            new StreamedComparison<>(
-                    stream, RiskAssessment.inParts(console.view(), request, clock, reporter))
-                .run(report -> false));
+    return showing(() ->
+        new StreamedComparison<>(
+                stream, RiskAssessment.inParts(console.view(), request, clock, reporter))
+            .run(report -> false));
   }
 
   /**
@@ -357,20 +354,19 @@ public final class FetchedEvidence implements AutoCloseable {
         .forEach(note -> console.complain(note.what() + ": " + note.why()));
     fetch
         .partitions()
-        .forEach(
-            (partition, described) -> {
-              fetch.replicasOf(partition).stream()
-                  .findFirst()
-                  .ifPresentOrElse(
-                      replicas::add,
-                      () ->
-                          console.complain(
-                              partition
-                                  + " was not fetched: "
-                                  + (described.unread().isEmpty()
-                                      ? "that broker has no replica of it"
-                                      : FetchManifest.Partition.inWords(described.unread()))));
-            });
+        .forEach((partition, described) -> {
+          fetch.replicasOf(partition).stream()
+              .findFirst()
+              .ifPresentOrElse(
+                  replicas::add,
+                  () ->
+                      console.complain(
+                          partition
+                              + " was not fetched: "
+                              + (described.unread().isEmpty()
+                                  ? "that broker has no replica of it"
+                                  : FetchManifest.Partition.inWords(described.unread()))));
+        });
     return replicas;
   }
 

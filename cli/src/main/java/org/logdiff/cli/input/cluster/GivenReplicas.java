@@ -22,13 +22,11 @@ final class GivenReplicas {
     clusterIds = IdentitiesOnDisk.ofArguments(view, directories).clusterIds();
     new RequestResolver(view, directories, BrokerNames.STORED)
         .held()
-        .forEach(
-            (partition, sources) -> {
-              Set<Integer> own = nodes.computeIfAbsent(partition, p -> new HashSet<>());
-              sources.forEach(
-                  source ->
-                      source.logDir().meta().ifPresent(meta -> meta.nodeId().ifPresent(own::add)));
-            });
+        .forEach((partition, sources) -> {
+          Set<Integer> own = nodes.computeIfAbsent(partition, p -> new HashSet<>());
+          sources.forEach(source ->
+              source.logDir().meta().ifPresent(meta -> meta.nodeId().ifPresent(own::add)));
+        });
   }
 
   Set<String> clusterIds() {

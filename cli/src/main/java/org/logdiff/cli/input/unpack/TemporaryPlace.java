@@ -140,13 +140,12 @@ final class TemporaryPlace {
       }
     }
     return new Sparse(
-        written(
-            () ->
-                FileChannel.open(
-                    file,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.WRITE)));
+        written(() ->
+            FileChannel.open(
+                file,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.WRITE)));
   }
 
   /** A file that is written from its start to its end. */

@@ -50,21 +50,16 @@ public record AnswerJson(
 
   public static List<Removal> removals(KeyDiagnosis diagnosis) {
     return diagnosis.mayHaveLostTombstones().stream()
-        .map(
-            each ->
-                new Removal(
-                    each.partition().toString(),
-                    each.lastExpiredGap(),
-                    diagnosis.groups().isEmpty()
-                        ? null
-                        : diagnosis.groupsNotPast(each, each.lastExpiredGap()).stream()
-                            .map(
-                                commit ->
-                                    new Group(
-                                        Shown.group(commit.group()),
-                                        commit.offset(),
-                                        commit.atMs()))
-                            .toList()))
+        .map(each ->
+            new Removal(
+                each.partition().toString(),
+                each.lastExpiredGap(),
+                diagnosis.groups().isEmpty()
+                    ? null
+                    : diagnosis.groupsNotPast(each, each.lastExpiredGap()).stream()
+                        .map(commit ->
+                            new Group(Shown.group(commit.group()), commit.offset(), commit.atMs()))
+                        .toList()))
         .toList();
   }
 

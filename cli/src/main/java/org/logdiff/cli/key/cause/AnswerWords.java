@@ -87,11 +87,10 @@ public final class AnswerWords {
     subject
         .heldBack()
         .filter(held -> held.shortIsr().isEmpty())
-        .ifPresent(
-            held ->
-                answer.detail(
-                    "Consumers get the record at offset %d only once the high watermark has passed it. The last known high watermark is %d, and not all replicas have the record."
-                        .formatted(held.write().offset(), held.highWatermark())));
+        .ifPresent(held ->
+            answer.detail(
+                "Consumers get the record at offset %d only once the high watermark has passed it. The last known high watermark is %d, and not all replicas have the record."
+                    .formatted(held.write().offset(), held.highWatermark())));
     subject.value().ifPresent(this::retentionOf);
     if (subject.value().isPresent() || subject.hasDeletedOwnValue()) {
       laterRetention();
@@ -112,14 +111,11 @@ public final class AnswerWords {
         .partition(subject.partition())
         .obstacles()
         .getOrDefault(value.offset(), Map.of())
-        .forEach(
-            (broker, retention) ->
-                retention.ifPresent(
-                    due ->
-                        brokers
-                            .computeIfAbsent(
-                                due.why() + " " + due.outlook(), any -> new ArrayList<>())
-                            .add(broker)));
+        .forEach((broker, retention) ->
+            retention.ifPresent(due ->
+                brokers
+                    .computeIfAbsent(due.why() + " " + due.outlook(), any -> new ArrayList<>())
+                    .add(broker)));
     brokers.forEach(
         (why, names) -> answer.detail("The value has expired on " + Words.and(names) + ". " + why));
   }
@@ -129,11 +125,10 @@ public final class AnswerWords {
     topic
         .partition(subject.partition())
         .laterRetention()
-        .forEach(
-            (broker, later) ->
-                brokers
-                    .computeIfAbsent(later.why() + " " + later.outlook(), any -> new ArrayList<>())
-                    .add(broker));
+        .forEach((broker, later) ->
+            brokers
+                .computeIfAbsent(later.why() + " " + later.outlook(), any -> new ArrayList<>())
+                .add(broker));
     brokers.forEach((why, names) -> answer.detail("On " + Words.and(names) + ": " + why));
   }
 
@@ -141,12 +136,11 @@ public final class AnswerWords {
     Map<String, List<String>> brokers = new LinkedHashMap<>();
     subject
         .servedBy()
-        .forEach(
-            (broker, value) ->
-                brokers
-                    .computeIfAbsent(
-                        value.map(this::valueInWords).orElse("no value"), any -> new ArrayList<>())
-                    .add(broker));
+        .forEach((broker, value) ->
+            brokers
+                .computeIfAbsent(
+                    value.map(this::valueInWords).orElse("no value"), any -> new ArrayList<>())
+                .add(broker));
     answer.advise(
         "Compare the replicas. That shows whether one is only behind or is wrong, and gives the plan:",
         Command.comparison().and(partitionOption()));
@@ -308,11 +302,10 @@ public final class AnswerWords {
 
   private String outlives() {
     List<StoredKey.Return> returns = subject.returns();
-    returns.forEach(
-        each ->
-            answer.detail(
-                "On %s, the tombstone is below the cleaner checkpoint, so no pass will remove the value. A pass removes the tombstone %s."
-                    .formatted(each.replica(), Times.readableIn(each.when()))));
+    returns.forEach(each ->
+        answer.detail(
+            "On %s, the tombstone is below the cleaner checkpoint, so no pass will remove the value. A pass removes the tombstone %s."
+                .formatted(each.replica(), Times.readableIn(each.when()))));
     answer.advise(
         "Do not hasten compaction. Pause it, and save all such keys by this plan:",
         Command.of("logdiff check", Command.DIRS, partitionOption(), "--plan"));
@@ -443,12 +436,11 @@ public final class AnswerWords {
     List<String> others =
         facts.withValue().stream()
             .filter(each -> each != subject)
-            .map(
-                each ->
-                    at(each, each.value().orElseThrow())
-                        + (each.key().bytes().equals(subject.key().bytes())
-                            ? ""
-                            : " (with other key bytes)"))
+            .map(each ->
+                at(each, each.value().orElseThrow())
+                    + (each.key().bytes().equals(subject.key().bytes())
+                        ? ""
+                        : " (with other key bytes)"))
             .toList();
     if (!others.isEmpty()) {
       answer.detail(

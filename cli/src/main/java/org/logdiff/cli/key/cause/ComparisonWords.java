@@ -41,12 +41,11 @@ public final class ComparisonWords {
     return !history.endsAlike()
         || history.replicas().stream().anyMatch(KeyHistory.OnReplica::mayLackMarker)
         || history.replicas().stream()
-                .map(
-                    replica ->
-                        replica.versions().stream()
-                            .filter(each -> each.outcome() != Explained.Outcome.NONE)
-                            .map(each -> Map.entry(each.offset(), each.outcome()))
-                            .toList())
+                .map(replica ->
+                    replica.versions().stream()
+                        .filter(each -> each.outcome() != Explained.Outcome.NONE)
+                        .map(each -> Map.entry(each.offset(), each.outcome()))
+                        .toList())
                 .distinct()
                 .count()
             > 1;
@@ -148,14 +147,13 @@ public final class ComparisonWords {
     answer.concerns(history.partition(), affected);
     affected.stream()
         .filter(each -> isIn(each, versions.get(0)))
-        .forEach(
-            each -> {
-              if (leads) {
-                addOutcome(answer, history, versions.get(0), each, true);
-              } else {
-                answer.detail(outcome(history, versions.get(0), each));
-              }
-            });
+        .forEach(each -> {
+          if (leads) {
+            addOutcome(answer, history, versions.get(0), each, true);
+          } else {
+            answer.detail(outcome(history, versions.get(0), each));
+          }
+        });
   }
 
   private static String outcome(
@@ -247,11 +245,10 @@ public final class ComparisonWords {
         PlacedFinding.withEachMarker(
                 PlacedFinding.of(history.partition(), partition.findings(), partition))
             .stream()
-            .filter(
-                placed ->
-                    placed.isLoss()
-                        && placed.finding().severity() == Severity.ERROR
-                        && concerns(placed.finding(), history))
+            .filter(placed ->
+                placed.isLoss()
+                    && placed.finding().severity() == Severity.ERROR
+                    && concerns(placed.finding(), history))
             .limit(FindingGroup.FEW)
             .toList();
     List<String> wrong = partition.names(ReplicaState.WRONG);

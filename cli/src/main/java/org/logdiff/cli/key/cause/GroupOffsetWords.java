@@ -30,17 +30,15 @@ public final class GroupOffsetWords {
     long tombstoneOffset = key.tombstone().map(Write::offset).orElse(-1L);
     Optional<Bytes> lastValue =
         histories.stream()
-            .filter(
-                each ->
-                    each.key().equals(key.key().bytes())
-                        && each.partition().equals(key.partition().toString()))
+            .filter(each ->
+                each.key().equals(key.key().bytes())
+                    && each.partition().equals(key.partition().toString()))
             .flatMap(each -> each.replicas().stream())
             .flatMap(each -> each.versions().stream())
-            .filter(
-                each ->
-                    each.offset() < tombstoneOffset
-                        && each.outcome() != Explained.Outcome.ABORTED
-                        && each.outcome() != Explained.Outcome.OPEN)
+            .filter(each ->
+                each.offset() < tombstoneOffset
+                    && each.outcome() != Explained.Outcome.ABORTED
+                    && each.outcome() != Explained.Outcome.OPEN)
             .max(Comparator.comparingLong(KeyHistory.Version::offset))
             .flatMap(KeyHistory.Version::value);
     Optional<GroupOffset> commits = Optional.ofNullable(diagnosis.groupOffsets().get(key));

@@ -118,9 +118,8 @@ public final class MisdirectionWords {
     answer.advise(
         facts
             .doubt(subject)
-            .map(
-                doubt ->
-                    "logdiff writes no script to delete this value, because " + of(doubt) + ".")
+            .map(doubt ->
+                "logdiff writes no script to delete this value, because " + of(doubt) + ".")
             .orElse(
                 "Ask the application's owner whether this value should be gone: a key that was moved on purpose can leave the same records. Only if so, delete it with its own key bytes in %s. Add --remedy-script FILE for a script that checks the cluster and does that."
                     .formatted(Shown.partition(subject.partition()))));
@@ -166,13 +165,12 @@ public final class MisdirectionWords {
     typed
         .filter(text -> !text.equals(key.bytes()) && answer.difference().isEmpty())
         .map(text -> new ByteDifference(key.bytes(), "you gave", text))
-        .ifPresent(
-            difference -> {
-              answer.show(difference);
-              answer.detail(
-                  "The text that you gave differs from the stored key from byte %d on."
-                      .formatted(difference.firstPosition()));
-            });
+        .ifPresent(difference -> {
+          answer.show(difference);
+          answer.detail(
+              "The text that you gave differs from the stored key from byte %d on."
+                  .formatted(difference.firstPosition()));
+        });
     answer.advise(
         "If the key is to be deleted, write a tombstone with exactly the stored key bytes to %s. --show-keys with --json gives these bytes."
             .formatted(Shown.partition(subject.partition())));
@@ -200,11 +198,8 @@ public final class MisdirectionWords {
                     .stream()
                     .filter(choice -> choice.partitions() == counts.now())
                     .findFirst()
-                    .map(
-                        choice ->
-                            "This value lies where "
-                                + name(choice.partitioner())
-                                + " puts the key. ")
+                    .map(choice ->
+                        "This value lies where " + name(choice.partitioner()) + " puts the key. ")
                     .orElse(""),
                 byJava,
                 counts.now(),

@@ -35,10 +35,8 @@ public final class MissingReplicaWords {
     partitions.stream()
         .filter(each -> each.missingLeader().isPresent())
         .findFirst()
-        .ifPresent(
-            each ->
-                answer.detail(
-                    leaderOf(each) + ". This answer assumes that it has the same records."));
+        .ifPresent(each ->
+            answer.detail(leaderOf(each) + ". This answer assumes that it has the same records."));
     partitions.stream()
         .filter(each -> !each.awayForLong().isEmpty())
         .findFirst()
@@ -56,12 +54,8 @@ public final class MissingReplicaWords {
   private static List<TopicFacts.Searched> partitionsOf(Answer answer, KeyDiagnosis diagnosis) {
     return answer
         .facts()
-        .map(
-            facts ->
-                facts.all().stream()
-                    .map(StoredKey::partition)
-                    .distinct()
-                    .map(facts.topic()::partition))
+        .map(facts ->
+            facts.all().stream().map(StoredKey::partition).distinct().map(facts.topic()::partition))
         .orElseGet(() -> diagnosis.topics().stream().flatMap(topic -> topic.partitions().stream()))
         .toList();
   }

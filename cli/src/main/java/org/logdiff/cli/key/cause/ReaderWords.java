@@ -65,12 +65,10 @@ public final class ReaderWords {
                     .formatted(
                         Words.some(
                             cut.stream()
-                                .map(
-                                    each ->
-                                        "offset %d of %s"
-                                            .formatted(
-                                                each.startOffset(),
-                                                Shown.partition(each.partition())))
+                                .map(each ->
+                                    "offset %d of %s"
+                                        .formatted(
+                                            each.startOffset(), Shown.partition(each.partition())))
                                 .toList(),
                             MOST_NAMED)));
     List<TopicFacts> expiring = topics.stream().filter(ReaderWords::mayExpire).toList();
@@ -174,13 +172,10 @@ public final class ReaderWords {
     List<String> partial =
         topics.stream()
             .filter(topic -> topic.unsearched() > 0)
-            .map(
-                topic ->
-                    "%d of the %d partitions of %s"
-                        .formatted(
-                            topic.partitions().size(),
-                            topic.counts().now(),
-                            Shown.topic(topic.name())))
+            .map(topic ->
+                "%d of the %d partitions of %s"
+                    .formatted(
+                        topic.partitions().size(), topic.counts().now(), Shown.topic(topic.name())))
             .toList();
     if (!partial.isEmpty()) {
       answer.detail(
@@ -190,8 +185,7 @@ public final class ReaderWords {
     topics.stream()
         .flatMap(topic -> topic.unread().stream())
         .findFirst()
-        .ifPresent(
-            why ->
-                answer.detail("Records that were not read may change this answer: " + why + "."));
+        .ifPresent(why ->
+            answer.detail("Records that were not read may change this answer: " + why + "."));
   }
 }

@@ -95,17 +95,13 @@ public final class StableOffsetWords {
       StoredKey key, Write latest, List<StoredKey.Stop> stops, Optional<Assessment> compared) {
     Optional<StoredKey.Stop> leader =
         stops.stream()
-            .filter(
-                stop ->
-                    compared
-                        .flatMap(
-                            partition ->
-                                partition
-                                    .replica(stop.replica())
-                                    .filter(
-                                        replica ->
-                                            partition.placement().isLeader(replica.broker())))
-                        .isPresent())
+            .filter(stop ->
+                compared
+                    .flatMap(partition ->
+                        partition
+                            .replica(stop.replica())
+                            .filter(replica -> partition.placement().isLeader(replica.broker())))
+                    .isPresent())
             .findFirst();
     List<String> names = stops.stream().map(StoredKey.Stop::replica).toList();
     boolean isOnAll = names.containsAll(key.servedBy().keySet());

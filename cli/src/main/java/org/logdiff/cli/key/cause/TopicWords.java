@@ -54,11 +54,10 @@ public final class TopicWords {
         answers.stream()
             .flatMap(each -> each.leftBehind().stream().flatMap(left -> each.doubt(left).stream()))
             .collect(Collectors.groupingBy(doubt -> doubt, TreeMap::new, Collectors.counting()));
-    doubts.forEach(
-        (doubt, count) ->
-            answer.detail(
-                "A script leaves out %s, because %s."
-                    .formatted(Figures.count(count, "value"), MisdirectionWords.of(doubt))));
+    doubts.forEach((doubt, count) ->
+        answer.detail(
+            "A script leaves out %s, because %s."
+                .formatted(Figures.count(count, "value"), MisdirectionWords.of(doubt))));
     long disputed =
         answers.stream().filter(each -> each.cause() == KeyCause.REPLICAS_DIFFER).count();
     if (disputed > 0) {

@@ -76,11 +76,10 @@ public record DisputedKeysFile(EvidenceView view, BrokerNames names, RecordDecod
     Optional.ofNullable(partition.topicId()).ifPresent(id -> line.put("topicId", id));
     line.put("endOffset", partition.disputes().endOffset());
     key.proposal()
-        .ifPresent(
-            proposal ->
-                line.putObject("proposal")
-                    .put("offset", proposal.valueOffset() < 0 ? null : proposal.valueOffset())
-                    .put("proven", proposal.isProven()));
+        .ifPresent(proposal ->
+            line.putObject("proposal")
+                .put("offset", proposal.valueOffset() < 0 ? null : proposal.valueOffset())
+                .put("proven", proposal.isProven()));
     if (key.proposal().isPresent() && partition.restsOnStatement()) {
       line.withObjectProperty("proposal").put("stated", true);
     }
@@ -142,9 +141,8 @@ public record DisputedKeysFile(EvidenceView view, BrokerNames names, RecordDecod
     }
     return record
         .value()
-        .flatMap(
-            value ->
-                decoder.translate(RecordDecoder.Part.VALUE, topic, value, record.headers()).json());
+        .flatMap(value ->
+            decoder.translate(RecordDecoder.Part.VALUE, topic, value, record.headers()).json());
   }
 
   private static ObjectNode bytes(Bytes bytes) {

@@ -144,9 +144,8 @@ public record KeySearch(
     }
     Set<String> gaps = new LinkedHashSet<>();
     List<KeyHistory> histories = new ArrayList<>();
-    partitions.forEach(
-        (name, replicas) ->
-            histories.addAll(histories(view, served, name, replicas, key, limit, gaps)));
+    partitions.forEach((name, replicas) ->
+        histories.addAll(histories(view, served, name, replicas, key, limit, gaps)));
     return new KeySearch(
         histories,
         partitions.values().stream().mapToInt(List::size).sum(),

@@ -65,11 +65,10 @@ public record CleanerGrid(
                   keysOf(section, table.partition(), keys, keysByOffset),
                   candidate
                       .filter(offset -> mayBeLostAt(section, offset))
-                      .map(
-                          offset ->
-                              "No replica has a record at offset "
-                                  + offset
-                                  + ", so the lost record may have been there.")
+                      .map(offset ->
+                          "No replica has a record at offset "
+                              + offset
+                              + ", so the lost record may have been there.")
                       .orElse(""))
               .filter(sentence -> !sentence.isEmpty())
               .collect(Collectors.joining(" "));
@@ -95,10 +94,9 @@ public record CleanerGrid(
         .limit(1)
         .filter(section -> section.loss().isEmpty())
         .map(section -> section.rows().get(0))
-        .filter(
-            row ->
-                row.type() == RecordType.UNKNOWN
-                    && row.cells().stream().noneMatch(cell -> cell.fate() == Fate.UNKNOWN))
+        .filter(row ->
+            row.type() == RecordType.UNKNOWN
+                && row.cells().stream().noneMatch(cell -> cell.fate() == Fate.UNKNOWN))
         .map(row -> row.offsets().first())
         .filter(offset -> table.sections().stream().anyMatch(each -> mayBeLostAt(each, offset)))
         .findFirst();
@@ -145,13 +143,12 @@ public record CleanerGrid(
   private static String caption(Section section) {
     return section
         .loss()
-        .map(
-            loss ->
-                section.hasOtherCauses()
-                    ? "Finding: "
-                        + FindingCertainty.summaryOf(loss)
-                        + ". Other causes fit the files too, and these rows follow the most likely one."
-                    : "Finding: " + FindingCertainty.summaryOf(loss) + ".")
+        .map(loss ->
+            section.hasOtherCauses()
+                ? "Finding: "
+                    + FindingCertainty.summaryOf(loss)
+                    + ". Other causes fit the files too, and these rows follow the most likely one."
+                : "Finding: " + FindingCertainty.summaryOf(loss) + ".")
         .orElse("");
   }
 
@@ -199,9 +196,8 @@ public record CleanerGrid(
       column
           .nextDeletion()
           .map(next -> next.why() + " " + next.outlook())
-          .ifPresent(
-              words ->
-                  replicas.computeIfAbsent(words, any -> new ArrayList<>()).add(column.replica()));
+          .ifPresent(words ->
+              replicas.computeIfAbsent(words, any -> new ArrayList<>()).add(column.replica()));
     }
     return replicas.entrySet().stream()
         .map(each -> "On " + Words.and(each.getValue()) + ": " + each.getKey())

@@ -91,11 +91,10 @@ record Envelope(
   private static Optional<Envelope> prefixed(ByteBuffer data) {
     ByteBuffer rest = data.duplicate();
     return SchemaId.read(rest)
-        .map(
-            id ->
-                id.equals(SchemaId.of(0)) && rest.remaining() >= Integer.BYTES
-                    ? of(Framing.APICURIO_PREFIX, SchemaId.of(rest.getInt()), rest, data)
-                    : of(Framing.PREFIX, id, rest, data));
+        .map(id ->
+            id.equals(SchemaId.of(0)) && rest.remaining() >= Integer.BYTES
+                ? of(Framing.APICURIO_PREFIX, SchemaId.of(rest.getInt()), rest, data)
+                : of(Framing.PREFIX, id, rest, data));
   }
 
   private static Envelope of(Framing framing, SchemaId id, ByteBuffer afterId, ByteBuffer data) {

@@ -45,10 +45,9 @@ record EvidenceSurvey(List<Path> schemaReplicas, boolean hasHashedValues, boolea
   private static Stream<Path> places(Path given) {
     Path absolute = given.toAbsolutePath().normalize();
     return Stream.of(absolute, absolute.getParent())
-        .filter(
-            path ->
-                path != null
-                    && PartitionDirectoryName.parse(String.valueOf(path.getFileName())).isPresent())
+        .filter(path ->
+            path != null
+                && PartitionDirectoryName.parse(String.valueOf(path.getFileName())).isPresent())
         .findFirst()
         .map(partition -> Stream.of(partition, partition.resolveSibling(SchemaTopic.NAME + "-0")))
         .orElse(Stream.of(given));

@@ -105,8 +105,7 @@ record ProtobufMessage(List<Integer> indexes, Optional<String> name, ByteBuffer 
         : level.stream()
             .filter(type -> type.getName().equals(name.orElseThrow()))
             .findFirst()
-            .or(
-                () ->
-                    named(level.stream().flatMap(type -> type.getNestedTypes().stream()).toList()));
+            .or(() ->
+                named(level.stream().flatMap(type -> type.getNestedTypes().stream()).toList()));
   }
 }

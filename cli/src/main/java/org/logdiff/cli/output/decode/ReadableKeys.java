@@ -39,11 +39,9 @@ public final class ReadableKeys {
         .or(decoded::json)
         .or(() -> RecordDecoder.byFieldNumbers(key))
         .or(() -> uuid(key))
-        .or(
-            () ->
-                Optional.of(key.toString())
-                    .filter(
-                        escaped -> escaped.replaceAll("\\\\x..", " ").matches("(?s).*[!-~]{4}.*")));
+        .or(() ->
+            Optional.of(key.toString())
+                .filter(escaped -> escaped.replaceAll("\\\\x..", " ").matches("(?s).*[!-~]{4}.*")));
   }
 
   /** Empty unless the bytes are UTF-8 without control characters. */
@@ -77,22 +75,16 @@ public final class ReadableKeys {
     int session = last - Long.BYTES;
     int stored = last - Integer.BYTES;
     return time(key, last)
-        .map(
-            start ->
-                time(key, session)
-                    .map(end -> inner(key, session) + "@" + start + "/" + end)
-                    .orElseGet(() -> inner(key, last) + "@" + start))
-        .or(
-            () ->
-                time(key, stored)
-                    .map(
-                        start -> {
-                          int sequence = buffer(key).getInt(key.length() - Integer.BYTES);
-                          return inner(key, stored)
-                              + "@"
-                              + start
-                              + (sequence == 0 ? "" : "#" + sequence);
-                        }));
+        .map(start ->
+            time(key, session)
+                .map(end -> inner(key, session) + "@" + start + "/" + end)
+                .orElseGet(() -> inner(key, last) + "@" + start))
+        .or(() ->
+            time(key, stored)
+                .map(start -> {
+                  int sequence = buffer(key).getInt(key.length() - Integer.BYTES);
+                  return inner(key, stored) + "@" + start + (sequence == 0 ? "" : "#" + sequence);
+                }));
   }
 
   private String inner(Bytes key, int lengthBytes) {

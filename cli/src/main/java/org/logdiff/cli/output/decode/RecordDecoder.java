@@ -224,10 +224,9 @@ public final class RecordDecoder {
       return DecodedField.NOTHING;
     }
     return JsonOutput.utf8(ByteBuffer.wrap(data.toArray()))
-        .flatMap(
-            text ->
-                JsonOutput.compact(text)
-                    .map(compact -> text.chars().anyMatch(c -> c < ' ') ? compact : text))
+        .flatMap(text ->
+            JsonOutput.compact(text)
+                .map(compact -> text.chars().anyMatch(c -> c < ' ') ? compact : text))
         .map(DecodedField::plain)
         .orElse(DecodedField.NOTHING);
   }

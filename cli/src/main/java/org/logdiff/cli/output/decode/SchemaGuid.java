@@ -96,11 +96,10 @@ final class SchemaGuid {
       node.forEach(this::add);
     } else {
       node.properties()
-          .forEach(
-              field -> {
-                md5.update(field.getKey().getBytes(StandardCharsets.UTF_8));
-                add(field.getValue());
-              });
+          .forEach(field -> {
+            md5.update(field.getKey().getBytes(StandardCharsets.UTF_8));
+            add(field.getValue());
+          });
     }
   }
 }

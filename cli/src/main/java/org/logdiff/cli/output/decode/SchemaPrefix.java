@@ -16,11 +16,10 @@ public record SchemaPrefix(String schema, int lengthBytes, boolean isPlausible) 
   public static Optional<SchemaPrefix> ofKey(Bytes key, List<RecordHeader> headers) {
     return Envelope.of(RecordDecoder.Part.KEY, key, headers)
         .filter(envelope -> !envelope.isInHeader())
-        .map(
-            envelope ->
-                new SchemaPrefix(
-                    envelope.id().toString(),
-                    key.length() - envelope.payload().remaining(),
-                    envelope.id().isPlausible() && !envelope.mayBeOtherData()));
+        .map(envelope ->
+            new SchemaPrefix(
+                envelope.id().toString(),
+                key.length() - envelope.payload().remaining(),
+                envelope.id().isPlausible() && !envelope.mayBeOtherData()));
   }
 }

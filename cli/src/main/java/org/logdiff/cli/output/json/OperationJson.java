@@ -16,12 +16,11 @@ record OperationJson(String type, NodesJson nodes, int instruction) {
   static List<OperationJson> of(List<Operation> operations, Advice advice) {
     List<Integer> places = advice.placesOf(operations);
     return IntStream.range(0, operations.size())
-        .mapToObj(
-            i ->
-                new OperationJson(
-                    Names.hyphenated(operations.get(i).type()),
-                    NodesJson.of(operations.get(i).nodes()),
-                    places.get(i)))
+        .mapToObj(i ->
+            new OperationJson(
+                Names.hyphenated(operations.get(i).type()),
+                NodesJson.of(operations.get(i).nodes()),
+                places.get(i)))
         .toList();
   }
 

@@ -38,12 +38,11 @@ public record PlanJson(
     return new PlanJson(
         plan.assessments().stream().filter(each -> !each.isLogDir()).map(PresentJson::of).toList(),
         plan.steps().stream()
-            .map(
-                step ->
-                    new StepJson(
-                        PlanWords.title(step),
-                        ActionJson.of(step.inOrder(), keys, inputs),
-                        ActionJson.of(step.alternatives(), keys, inputs)))
+            .map(step ->
+                new StepJson(
+                    PlanWords.title(step),
+                    ActionJson.of(step.inOrder(), keys, inputs),
+                    ActionJson.of(step.alternatives(), keys, inputs)))
             .toList(),
         PlanWords.variables(plan));
   }
@@ -74,12 +73,9 @@ public record PlanJson(
           isKnown ? placement.elr() : null,
           placement.asOfMs(),
           assessment.replicas().stream()
-              .map(
-                  replica ->
-                      new StateJson(
-                          replica.name(),
-                          replica.broker().nodeId(),
-                          Names.hyphenated(replica.state())))
+              .map(replica ->
+                  new StateJson(
+                      replica.name(), replica.broker().nodeId(), Names.hyphenated(replica.state())))
               .toList());
     }
   }

@@ -79,10 +79,9 @@ public final class RescueJson {
     json.put(
         "restoredMarkers",
         report.restoredMarkers().stream()
-            .map(
-                m ->
-                    new MarkerJson(
-                        m.offset(), m.producerId(), m.isCommit() ? "COMMIT" : "ABORT", m.proof()))
+            .map(m ->
+                new MarkerJson(
+                    m.offset(), m.producerId(), m.isCommit() ? "COMMIT" : "ABORT", m.proof()))
             .toList());
     json.put("repairedMarkers", report.repairedMarkers());
     json.put("repairedEpochs", report.repairedEpochs());
@@ -126,13 +125,12 @@ public final class RescueJson {
     json.put(
         "transactions",
         unended.stream()
-            .map(
-                t ->
-                    new UnendedJson(
-                        t.producerId(),
-                        new OffsetRange(t.firstOffset(), t.lastOffset()),
-                        Names.hyphenated(t.outcome()),
-                        t.why()))
+            .map(t ->
+                new UnendedJson(
+                    t.producerId(),
+                    new OffsetRange(t.firstOffset(), t.lastOffset()),
+                    Names.hyphenated(t.outcome()),
+                    t.why()))
             .toList());
     json.put("leftOut", omissions.stream().map(LeftOutJson::of).toList());
     json.put(

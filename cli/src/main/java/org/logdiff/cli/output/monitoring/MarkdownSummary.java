@@ -102,10 +102,9 @@ public final class MarkdownSummary {
   private static List<String> lines(RunSummary summary, RunSummary.Result result) {
     return summary.subjects().stream()
         .filter(subject -> subject.result() == result)
-        .flatMap(
-            subject ->
-                subject.lines().stream()
-                    .map(line -> subject.group() + ", " + subject.name() + ": " + line))
+        .flatMap(subject ->
+            subject.lines().stream()
+                .map(line -> subject.group() + ", " + subject.name() + ": " + line))
         .toList();
   }
 

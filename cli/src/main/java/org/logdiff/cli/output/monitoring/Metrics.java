@@ -91,11 +91,8 @@ public final class Metrics {
                 .map(partition -> partition.background().clusterId())
                 .filter(Objects::nonNull)
                 .findFirst()
-                .or(
-                    () ->
-                        state
-                            .filter(ShownState::showsNames)
-                            .map(each -> each.summary().clusterId()))
+                .or(() ->
+                    state.filter(ShownState::showsNames).map(each -> each.summary().clusterId()))
                 .orElse(""),
             run,
             out);
@@ -133,13 +130,12 @@ public final class Metrics {
 
   /** The gauges of a comparison, as if one had just read all partitions of the state file. */
   public void state(StateSummary state) throws IOException {
-    partitions(
-        verdict ->
-            switch (verdict) {
-              case CONSISTENT -> state.count(Standing.CONSISTENT);
-              case INCONSISTENT -> state.count(Standing.INCONSISTENT);
-              case UNDETERMINED -> state.withoutVerdict();
-            });
+    partitions(verdict ->
+        switch (verdict) {
+          case CONSISTENT -> state.count(Standing.CONSISTENT);
+          case INCONSISTENT -> state.count(Standing.INCONSISTENT);
+          case UNDETERMINED -> state.withoutVerdict();
+        });
     mutedPartitions(state.muted().size());
     all(state, true);
   }
@@ -229,9 +225,8 @@ public final class Metrics {
     Map<String, Integer> standings = new TreeMap<>();
     state
         .partitions()
-        .forEach(
-            (standing, all) ->
-                standings.put(label("standing", Names.hyphenated(standing)), all.size()));
+        .forEach((standing, all) ->
+            standings.put(label("standing", Names.hyphenated(standing)), all.size()));
     gauge(
         "state_partitions",
         "All selected partitions, by what the state file knows of them.",

@@ -76,9 +76,8 @@ final class NumberedDirectories {
             && PartitionDirectoryName.parse(path.getFileName().toString()).isPresent()
             && listing(view, path).stream()
                 .flatMap(listed -> listed.entries().stream())
-                .anyMatch(
-                    entry ->
-                        LogFileName.parse(entry.name()).kind() != LogFileName.Kind.UNRECOGNISED);
+                .anyMatch(entry ->
+                    LogFileName.parse(entry.name()).kind() != LogFileName.Kind.UNRECOGNISED);
     return isPartition ? path.getParent() : path;
   }
 

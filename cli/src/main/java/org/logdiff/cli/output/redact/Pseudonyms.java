@@ -101,10 +101,9 @@ public final class Pseudonyms implements Naming, Salt.Holder {
     Path path = NumberedDirectories.absolute(given);
     return directories
         .nameOf(path)
-        .orElseGet(
-            () ->
-                (directories.holds(path) || isInPartition(path) ? path(path.getParent()) + "/" : "")
-                    + endOf(path));
+        .orElseGet(() ->
+            (directories.holds(path) || isInPartition(path) ? path(path.getParent()) + "/" : "")
+                + endOf(path));
   }
 
   /**
@@ -114,17 +113,16 @@ public final class Pseudonyms implements Naming, Salt.Holder {
     String name = String.valueOf(path.getFileName());
     return directories
         .nameOf(path)
-        .orElseGet(
-            () -> {
-              if (directories.isAboveOne(path)) {
-                return "folder";
-              }
-              return directories.holds(path)
-                      && !directories.isInLogDir(path)
-                      && !KafkaFileNames.has(name)
-                  ? hash("name-", name)
-                  : entry(name, hidesTopics || !directories.holds(path));
-            });
+        .orElseGet(() -> {
+          if (directories.isAboveOne(path)) {
+            return "folder";
+          }
+          return directories.holds(path)
+                  && !directories.isInLogDir(path)
+                  && !KafkaFileNames.has(name)
+              ? hash("name-", name)
+              : entry(name, hidesTopics || !directories.holds(path));
+        });
   }
 
   private String entry(String name, boolean hidesUnknown) {
@@ -132,20 +130,18 @@ public final class Pseudonyms implements Naming, Salt.Holder {
       return name;
     }
     return PartitionDirectoryName.parse(name)
-        .filter(
-            parsed ->
-                TopicPartition.isLegalTopic(parsed.partition().topic())
-                    && !hashed.containsKey(List.of("name-", name)))
-        .map(
-            parsed ->
-                topic(parsed.partition().topic())
-                    + "-"
-                    + parsed.partition().partition()
-                    + parsed
-                        .uniqueId()
-                        .map(id -> "." + (id.matches("[0-9a-f]{32}") ? id : hash("", id)))
-                        .orElse("")
-                    + parsed.state().suffix())
+        .filter(parsed ->
+            TopicPartition.isLegalTopic(parsed.partition().topic())
+                && !hashed.containsKey(List.of("name-", name)))
+        .map(parsed ->
+            topic(parsed.partition().topic())
+                + "-"
+                + parsed.partition().partition()
+                + parsed
+                    .uniqueId()
+                    .map(id -> "." + (id.matches("[0-9a-f]{32}") ? id : hash("", id)))
+                    .orElse("")
+                + parsed.state().suffix())
         .orElseGet(() -> hash("name-", name));
   }
 
@@ -169,14 +165,12 @@ public final class Pseudonyms implements Naming, Salt.Holder {
         kept(
             directories
                 .nameOf(path)
-                .orElseGet(
-                    () ->
-                        (broker == null ? "" : broker + "/")
-                            + (isInPartition(path)
-                                ? entry(path.getParent().getFileName().toString(), hidesTopics)
-                                    + "/"
-                                : "")
-                            + entry(String.valueOf(path.getFileName()), hidesTopics))));
+                .orElseGet(() ->
+                    (broker == null ? "" : broker + "/")
+                        + (isInPartition(path)
+                            ? entry(path.getParent().getFileName().toString(), hidesTopics) + "/"
+                            : "")
+                        + entry(String.valueOf(path.getFileName()), hidesTopics))));
   }
 
   /** Gives a partition or a path of a redacted report the name of its topic back. */
@@ -193,8 +187,7 @@ public final class Pseudonyms implements Naming, Salt.Holder {
     return text ->
         TOPIC
             .matcher(text)
-            .replaceAll(
-                found ->
-                    Matcher.quoteReplacement(plain.getOrDefault(found.group(), found.group())));
+            .replaceAll(found ->
+                Matcher.quoteReplacement(plain.getOrDefault(found.group(), found.group())));
   }
 }

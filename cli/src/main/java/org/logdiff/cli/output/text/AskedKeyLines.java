@@ -78,11 +78,10 @@ public final class AskedKeyLines {
     boolean isHidden = asked.stream().anyMatch(key -> keys.hides(key.example().key().bytes()));
     return Optional.of(
         byTopic.entrySet().stream()
-                .map(
-                    each ->
-                        Words.and(each.getValue().stream().distinct().toList())
-                            + (byTopic.size() == 1 ? " in topic " : " in ")
-                            + each.getKey())
+                .map(each ->
+                    Words.and(each.getValue().stream().distinct().toList())
+                        + (byTopic.size() == 1 ? " in topic " : " in ")
+                        + each.getKey())
                 .collect(Collectors.joining("; "))
             + (isHidden ? keys.howToShow(asked.size() == 1 ? "the key" : "the keys") : ""));
   }

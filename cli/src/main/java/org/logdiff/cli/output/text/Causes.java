@@ -142,9 +142,8 @@ public final class Causes {
             .orElse(Map.of());
     Optional<String> present =
         account
-            .filter(
-                any ->
-                    isInAccount(cause) || (cause instanceof MarkersLostOnAll && !onAll.isEmpty()))
+            .filter(any ->
+                isInAccount(cause) || (cause instanceof MarkersLostOnAll && !onAll.isEmpty()))
             .flatMap(own -> own.present(onAll));
     if (present.isPresent()) {
       return " " + present.get();
@@ -358,11 +357,10 @@ public final class Causes {
   private List<CauseParagraph> unnamedWarnings(List<CauseParagraph> told) {
     List<CauseParagraph> minor =
         causes.stream()
-            .filter(
-                cause ->
-                    cause.urgency() == CauseParagraph.Urgency.WARNING
-                        && !told.contains(cause)
-                        && !isInAccount(cause))
+            .filter(cause ->
+                cause.urgency() == CauseParagraph.Urgency.WARNING
+                    && !told.contains(cause)
+                    && !isInAccount(cause))
             .filter(
                 cause -> cause.findings().get(0).finding().kind() != FindingKind.UNCLEAN_ELECTION)
             .toList();
@@ -379,18 +377,16 @@ public final class Causes {
 
   private static String counted(List<PlacedFinding> findings) {
     Map<Heading, Integer> counts = new LinkedHashMap<>();
-    findings.forEach(
-        placed ->
-            counts.merge(Heading.of(placed), FurtherKeys.count(placed.finding()), Integer::sum));
+    findings.forEach(placed ->
+        counts.merge(Heading.of(placed), FurtherKeys.count(placed.finding()), Integer::sum));
     return counts.entrySet().stream()
-        .map(
-            count -> {
-              String severity = Phrases.name(count.getKey().severity());
-              return count.getKey().kind().id()
-                  + " ("
-                  + Figures.count(count.getValue(), severity)
-                  + ")";
-            })
+        .map(count -> {
+          String severity = Phrases.name(count.getKey().severity());
+          return count.getKey().kind().id()
+              + " ("
+              + Figures.count(count.getValue(), severity)
+              + ")";
+        })
         .collect(Collectors.joining(", "));
   }
 
@@ -401,16 +397,14 @@ public final class Causes {
           "no file shows why some keys differ, so a lost file or a faulty cleaner can be the cause instead");
     }
     return doubt()
-        .or(
-            () ->
-                leastConfidence()
-                    .map(
-                        least ->
-                            switch (least) {
-                              case OBSERVED -> "certain; the files show it directly";
-                              case DERIVED -> "certain; it follows from the files by Kafka's rules";
-                              case INFERRED -> assumptions();
-                            }));
+        .or(() ->
+            leastConfidence()
+                .map(least ->
+                    switch (least) {
+                      case OBSERVED -> "certain; the files show it directly";
+                      case DERIVED -> "certain; it follows from the files by Kafka's rules";
+                      case INFERRED -> assumptions();
+                    }));
   }
 
   /** Whether the plan asks about keys although the diagnosis calls a replica correct. */
@@ -510,10 +504,9 @@ public final class Causes {
         partitions.isEmpty() || partitions.containsAll(PlacedFinding.partitions(grave));
     return doubted.stream()
         .findAny()
-        .map(
-            any ->
-                (areAll ? "" : "in " + Phrases.partitionsInShort(partitions) + ", ")
-                    + "the copy alone does not prove a fault on the broker");
+        .map(any ->
+            (areAll ? "" : "in " + Phrases.partitionsInShort(partitions) + ", ")
+                + "the copy alone does not prove a fault on the broker");
   }
 
   /** The repair is the same under both causes, but a lost segment points to the broker's disk. */
@@ -530,9 +523,8 @@ public final class Causes {
     return causes.stream()
         .filter(Causes::isGrave)
         .flatMap(cause -> cause.findings().stream())
-        .filter(
-            placed ->
-                KindTable.of(placed.finding()).consequence() == Consequence.CRASH_OR_RUNNING_COPY)
+        .filter(placed ->
+            KindTable.of(placed.finding()).consequence() == Consequence.CRASH_OR_RUNNING_COPY)
         .findAny()
         .map(any -> "a short log is a fault only if its broker was down during the copy");
   }
@@ -594,11 +586,10 @@ public final class Causes {
         causes.stream()
             .filter(Causes::isGrave)
             .flatMap(cause -> cause.findings().stream())
-            .filter(
-                placed ->
-                    placed.isOnlyProbable()
-                        || (placed.finding().replica() == null
-                            && placed.finding().readings().size() > 1))
+            .filter(placed ->
+                placed.isOnlyProbable()
+                    || (placed.finding().replica() == null
+                        && placed.finding().readings().size() > 1))
             .toList();
     List<String> where = PlacedFinding.partitions(open);
     Optional<String> choice =
@@ -657,11 +648,9 @@ public final class Causes {
   /** Of the errors, or else of the warnings; the most urgent first. */
   public List<String> ids() {
     return causes.stream()
-        .filter(
-            cause ->
-                isGrave(cause)
-                    || (!isGrave(causes.get(0))
-                        && cause.urgency() == CauseParagraph.Urgency.WARNING))
+        .filter(cause ->
+            isGrave(cause)
+                || (!isGrave(causes.get(0)) && cause.urgency() == CauseParagraph.Urgency.WARNING))
         .flatMap(cause -> cause.findings().stream())
         .map(placed -> placed.finding().kind().id())
         .distinct()
@@ -680,11 +669,10 @@ public final class Causes {
     }
     return byPartition.values().stream()
         .flatMap(own -> FindingGroup.of(own).stream())
-        .flatMap(
-            group ->
-                group.isMany()
-                    ? Stream.of(Aliases.lasting(group))
-                    : group.findings().stream().map(Finding::fingerprint))
+        .flatMap(group ->
+            group.isMany()
+                ? Stream.of(Aliases.lasting(group))
+                : group.findings().stream().map(Finding::fingerprint))
         .distinct()
         .toList();
   }

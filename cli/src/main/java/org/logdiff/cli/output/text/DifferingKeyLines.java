@@ -50,13 +50,12 @@ record DifferingKeyLines(
     for (PartitionDifference partition : partitions) {
       partition
           .keyCounts()
-          .forEach(
-              (difference, count) -> {
-                if (isCounted.test(difference.brokers())) {
-                  byKind.merge(difference.kind(), count, Long::sum);
-                  byTopic.merge(partition.partition().topic(), count, Long::sum);
-                }
-              });
+          .forEach((difference, count) -> {
+            if (isCounted.test(difference.brokers())) {
+              byKind.merge(difference.kind(), count, Long::sum);
+              byTopic.merge(partition.partition().topic(), count, Long::sum);
+            }
+          });
     }
     List<String> counts = new ArrayList<>();
     byKind.forEach((kind, count) -> counts.add(counted(kind, count)));

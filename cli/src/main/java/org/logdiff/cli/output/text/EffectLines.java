@@ -30,18 +30,17 @@ public final class EffectLines {
                 Collectors.toList()))
         .values()
         .stream()
-        .map(
-            alike ->
-                of(
-                    finding,
-                    alike.size() == 1
-                        ? alike.get(0)
-                        : new Effect(
-                            alike.get(0).replica(),
-                            null,
-                            alike.get(0).statement(),
-                            alike.get(0).replicas(),
-                            alike.get(0).seen())))
+        .map(alike ->
+            of(
+                finding,
+                alike.size() == 1
+                    ? alike.get(0)
+                    : new Effect(
+                        alike.get(0).replica(),
+                        null,
+                        alike.get(0).statement(),
+                        alike.get(0).replicas(),
+                        alike.get(0).seen())))
         .toList();
   }
 

@@ -58,9 +58,8 @@ final class FindingsOfKind implements CauseParagraph {
     this.findings =
         findings.stream()
             .sorted(
-                GRAVEST_FIRST.thenComparing(
-                    each ->
-                        each.finding().detail().divergence().is(DivergenceFacts.Type.SENT_AGAIN)))
+                GRAVEST_FIRST.thenComparing(each ->
+                    each.finding().detail().divergence().is(DivergenceFacts.Type.SENT_AGAIN)))
             .toList();
     first = this.findings.get(0).finding();
   }
@@ -255,9 +254,8 @@ final class FindingsOfKind implements CauseParagraph {
         + placed.sentence()
         + finding.effects().stream()
             .filter(effect -> isGrave && !summaries.contains(effect.statement()))
-            .filter(
-                effect ->
-                    finding.replica() != null && effect.replicas().contains(finding.replica()))
+            .filter(effect ->
+                finding.replica() != null && effect.replicas().contains(finding.replica()))
             .findFirst()
             .map(effect -> " " + Phrases.ended(EffectLines.of(finding, effect)))
             .orElse("");

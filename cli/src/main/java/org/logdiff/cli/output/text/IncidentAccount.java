@@ -50,14 +50,12 @@ public final class IncidentAccount {
                     PlacedFinding::assessment, LinkedHashMap::new, Collectors.toList()));
     boolean isInDoubt =
         taken.entrySet().stream()
-            .anyMatch(
-                each ->
-                    !PlacedFinding.areProven(each.getValue())
-                        && DifferingValues.count(each.getKey()) > 0
-                        && each.getValue().stream()
-                            .noneMatch(
-                                placed ->
-                                    placed.finding().detail().blame() == Blame.NO_CAUSE_FITS));
+            .anyMatch(each ->
+                !PlacedFinding.areProven(each.getValue())
+                    && DifferingValues.count(each.getKey()) > 0
+                    && each.getValue().stream()
+                        .noneMatch(
+                            placed -> placed.finding().detail().blame() == Blame.NO_CAUSE_FITS));
     boolean isLarge =
         taken.size() >= SEVERAL_PARTITIONS
             && taken.values().stream().mapToLong(PlacedFinding::count).sum() > SEVERAL_PARTITIONS;
@@ -107,13 +105,12 @@ public final class IncidentAccount {
       names.get(Present.PERHAPS_AFFECTED).addAll(names.remove(Present.PROBABLY_AFFECTED));
     }
     List<String> clauses = new ArrayList<>();
-    names.forEach(
-        (present, own) ->
-            clauses.add(
-                Phrases.name(present).replace('_', ' ')
-                    + (clauses.isEmpty()
-                        ? " now in " + named(present, own)
-                        : " in " + own.size() + " more")));
+    names.forEach((present, own) ->
+        clauses.add(
+            Phrases.name(present).replace('_', ' ')
+                + (clauses.isEmpty()
+                    ? " now in " + named(present, own)
+                    : " in " + own.size() + " more")));
     if (clauses.isEmpty()) {
       return presentInDoubt();
     }

@@ -49,28 +49,26 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
       sentences.add(0, markers(lacked));
     }
     removedValues()
-        .ifPresent(
-            words ->
-                sentences.add(
-                    sentences.isEmpty()
-                        ? words
-                        : sentences.remove(sentences.size() - 1) + " " + words));
+        .ifPresent(words ->
+            sentences.add(
+                sentences.isEmpty()
+                    ? words
+                    : sentences.remove(sentences.size() - 1) + " " + words));
     return sentences;
   }
 
   private Optional<String> removedValues() {
     return RemovedValues.of(losses())
-        .map(
-            values -> {
-              List<String> brokers = PlacedFinding.replicas(values.findings());
-              List<String> where = PlacedFinding.partitions(values.findings());
-              return (subject.apply(brokers).equals("It")
-                      ? "Its cleaner has "
-                      : "Compaction on " + Phrases.brokers(brokers) + " has ")
-                  + values.inWords()
-                  + (partitions.size() == 1 ? "" : " in " + oneOrCount(where))
-                  + ".";
-            });
+        .map(values -> {
+          List<String> brokers = PlacedFinding.replicas(values.findings());
+          List<String> where = PlacedFinding.partitions(values.findings());
+          return (subject.apply(brokers).equals("It")
+                  ? "Its cleaner has "
+                  : "Compaction on " + Phrases.brokers(brokers) + " has ")
+              + values.inWords()
+              + (partitions.size() == 1 ? "" : " in " + oneOrCount(where))
+              + ".";
+        });
   }
 
   private static boolean isProvenMarker(PlacedFinding placed) {
@@ -97,11 +95,10 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
         + example.partition()
         + LossDetail.Offsets.possibleFor(example.finding())
             .map(LossDetail.Offsets::span)
-            .map(
-                at ->
-                    at.count() == 1
-                        ? ", at offset " + at.first()
-                        : ", within offsets " + at.first() + "-" + at.last())
+            .map(at ->
+                at.count() == 1
+                    ? ", at offset " + at.first()
+                    : ", within offsets " + at.first() + "-" + at.last())
             .orElse("")
         + OutcomeWords.decision(example.finding())
         + ".";
@@ -199,11 +196,10 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
   private static String kinds(List<PlacedFinding> losses) {
     return Words.and(
         losses.stream()
-            .map(
-                each ->
-                    KindTable.of(each.finding()).lack().isMarker()
-                        ? "transaction markers"
-                        : "tombstones")
+            .map(each ->
+                KindTable.of(each.finding()).lack().isMarker()
+                    ? "transaction markers"
+                    : "tombstones")
             .distinct()
             .sorted()
             .toList());
@@ -236,12 +232,10 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     List<String> ways =
         findings.stream()
             .map(PlacedFinding::finding)
-            .flatMap(
-                each ->
-                    each.readings().stream()
-                        .filter(
-                            cause ->
-                                cause.replica() != null && !cause.replica().equals(each.replica())))
+            .flatMap(each ->
+                each.readings().stream()
+                    .filter(cause ->
+                        cause.replica() != null && !cause.replica().equals(each.replica())))
             .flatMap(cause -> way(cause).stream())
             .distinct()
             .sorted(Comparator.reverseOrder())

@@ -116,15 +116,12 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements CauseParagraph 
   /** One example of each kind of cause. */
   private String cause() {
     Map<LifeEvent, List<PlacedFinding>> byEvent = new LinkedHashMap<>();
-    findings.forEach(
-        each ->
-            byEvent
-                .computeIfAbsent(
-                    each.finding().fault() == null
-                        ? LifeEvent.UNKNOWN
-                        : each.finding().fault().event(),
-                    any -> new ArrayList<>())
-                .add(each));
+    findings.forEach(each ->
+        byEvent
+            .computeIfAbsent(
+                each.finding().fault() == null ? LifeEvent.UNKNOWN : each.finding().fault().event(),
+                any -> new ArrayList<>())
+            .add(each));
     List<String> sentences = new ArrayList<>();
     for (List<PlacedFinding> alike : byEvent.values()) {
       List<String> partitions = PlacedFinding.partitions(alike);

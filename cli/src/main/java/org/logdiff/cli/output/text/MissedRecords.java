@@ -69,11 +69,9 @@ final class MissedRecords implements CauseParagraph {
   /** One for each broker and kind of loss. Findings of other sorts are left out. */
   static List<MissedRecords> byBroker(List<PlacedFinding> findings) {
     Map<String, List<PlacedFinding>> alike = new LinkedHashMap<>();
-    findings.forEach(
-        placed ->
-            key(placed)
-                .ifPresent(
-                    key -> alike.computeIfAbsent(key, any -> new ArrayList<>()).add(placed)));
+    findings.forEach(placed ->
+        key(placed)
+            .ifPresent(key -> alike.computeIfAbsent(key, any -> new ArrayList<>()).add(placed)));
     return alike.values().stream().map(MissedRecords::new).toList();
   }
 
@@ -166,9 +164,8 @@ final class MissedRecords implements CauseParagraph {
     return consequence(
         broker,
         all.stream()
-            .anyMatch(
-                each ->
-                    each.finding().kind() == FindingKind.UNEXPLAINED_LOSS && each.isOnLeader()));
+            .anyMatch(each ->
+                each.finding().kind() == FindingKind.UNEXPLAINED_LOSS && each.isOnLeader()));
   }
 
   private Optional<String> consequence(String broker) {
@@ -417,13 +414,12 @@ final class MissedRecords implements CauseParagraph {
         .forEach(
             each -> byName.merge(name(Lack.of(each)), (long) FurtherKeys.count(each), Long::sum));
     List<String> counts = new ArrayList<>();
-    byName.forEach(
-        (name, count) ->
-            counts.add(
-                Figures.count(count, name)
-                    + (meaning == KindMeaning.MISSED && name.equals(ANY_MARKER_NAME)
-                        ? " of unknown outcome"
-                        : "")));
+    byName.forEach((name, count) ->
+        counts.add(
+            Figures.count(count, name)
+                + (meaning == KindMeaning.MISSED && name.equals(ANY_MARKER_NAME)
+                    ? " of unknown outcome"
+                    : "")));
     boolean isInDoubt =
         PlacedFinding.areProven(some)
             && some.stream().anyMatch(placed -> MissedKinds.choice(placed.finding()).isPresent());
@@ -563,14 +559,13 @@ final class MissedRecords implements CauseParagraph {
         + " was out of the ISR."
         + new WrittenTimes(findings.stream().map(PlacedFinding::finding).toList())
             .inWords()
-            .map(
-                times ->
-                    (PlacedFinding.count(findings) == 1
-                            ? " The missed record was"
-                            : " The missed records were")
-                        + " written "
-                        + times
-                        + ".")
+            .map(times ->
+                (PlacedFinding.count(findings) == 1
+                        ? " The missed record was"
+                        : " The missed records were")
+                    + " written "
+                    + times
+                    + ".")
             .orElse("");
   }
 
@@ -775,21 +770,16 @@ final class MissedRecords implements CauseParagraph {
   /** A line for each symptom in the partitions that the broker is the leader of. */
   private void symptomsNow(List<String> points) {
     symptoms(findings.stream().filter(PlacedFinding::isOnLeader).toList())
-        .forEach(
-            (symptom, alike) ->
-                points.add(
-                    alike.stream()
-                            .map(Present::of)
-                            .max(Comparator.naturalOrder())
-                            .orElseThrow()
-                            .words()
-                        + (partitions.size() == 1
-                            ? ""
-                            : " in " + Phrases.partitions(PlacedFinding.partitions(alike)))
-                        + ": "
-                        + symptom.words()
-                        + place(symptom, alike)
-                        + "."));
+        .forEach((symptom, alike) ->
+            points.add(
+                alike.stream().map(Present::of).max(Comparator.naturalOrder()).orElseThrow().words()
+                    + (partitions.size() == 1
+                        ? ""
+                        : " in " + Phrases.partitions(PlacedFinding.partitions(alike)))
+                    + ": "
+                    + symptom.words()
+                    + place(symptom, alike)
+                    + "."));
   }
 
   /** One line for all other partitions. */
@@ -797,11 +787,10 @@ final class MissedRecords implements CauseParagraph {
     List<PlacedFinding> others = findings.stream().filter(placed -> !placed.isOnLeader()).toList();
     List<String> clauses = new ArrayList<>();
     symptoms(others)
-        .forEach(
-            (symptom, alike) ->
-                clauses.add(
-                    (isLeaderKnown(others.get(0)) ? symptom.future() : symptom.words())
-                        + place(symptom, alike)));
+        .forEach((symptom, alike) ->
+            clauses.add(
+                (isLeaderKnown(others.get(0)) ? symptom.future() : symptom.words())
+                    + place(symptom, alike)));
     if (clauses.isEmpty()) {
       return partitions.size() == 1 || others.isEmpty()
           ? Optional.empty()

@@ -121,9 +121,8 @@ public final class NotExaminedLines {
   List<String> controllerRefusals() {
     return skipped.keySet().stream()
         .filter(this::isControllerRefusal)
-        .map(
-            why ->
-                "--bootstrap-controller gave no metadata log, so less can be decided: " + why + ".")
+        .map(why ->
+            "--bootstrap-controller gave no metadata log, so less can be decided: " + why + ".")
         .limit(1)
         .toList();
   }

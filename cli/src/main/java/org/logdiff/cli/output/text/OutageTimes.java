@@ -101,15 +101,14 @@ public final class OutageTimes {
     List<TimelineEntry> outages =
         finding.timeline().stream().filter(TimelineEntry::isAbsence).toList();
     return outages.stream()
-        .map(
-            each ->
-                new Span(
-                    each.fromMs(),
-                    finding.detail().outage().mayBeginEarlier() && each.equals(outages.get(0)),
-                    Objects.requireNonNullElse(each.untilMs(), Long.MAX_VALUE),
-                    finding.detail().outage().mayEndLater()
-                        && each.equals(outages.get(outages.size() - 1)),
-                    each.untilMs() == null || LossDetail.hasOnlyOneOutage(finding)))
+        .map(each ->
+            new Span(
+                each.fromMs(),
+                finding.detail().outage().mayBeginEarlier() && each.equals(outages.get(0)),
+                Objects.requireNonNullElse(each.untilMs(), Long.MAX_VALUE),
+                finding.detail().outage().mayEndLater()
+                    && each.equals(outages.get(outages.size() - 1)),
+                each.untilMs() == null || LossDetail.hasOnlyOneOutage(finding)))
         .toList();
   }
 

@@ -75,15 +75,14 @@ final class PictureDrawing {
     List<String> marks = new ArrayList<>();
     assessment
         .replica(name)
-        .ifPresent(
-            replica -> {
-              if (replica.is(ReplicaState.WRONG)) {
-                marks.add("wrong");
-              }
-              if (assessment.placement().isLeader(replica.broker())) {
-                marks.add("leader");
-              }
-            });
+        .ifPresent(replica -> {
+          if (replica.is(ReplicaState.WRONG)) {
+            marks.add("wrong");
+          }
+          if (assessment.placement().isLeader(replica.broker())) {
+            marks.add("leader");
+          }
+        });
     return marks.isEmpty() ? name : name + " (" + String.join(", ", marks) + ")";
   }
 

@@ -71,12 +71,10 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
                     PlacedFinding::partition, LinkedHashMap::new, Collectors.toList()))
             .values()
             .stream()
-            .map(
-                own ->
-                    LazyList.map(
-                        EachMarker.in(LazyList.map(own, PlacedFinding::finding)),
-                        each ->
-                            new PlacedFinding(own.get(0).partition, each, own.get(0).assessment)))
+            .map(own ->
+                LazyList.map(
+                    EachMarker.in(LazyList.map(own, PlacedFinding::finding)),
+                    each -> new PlacedFinding(own.get(0).partition, each, own.get(0).assessment)))
             .toList());
   }
 

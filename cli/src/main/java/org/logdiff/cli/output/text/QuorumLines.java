@@ -73,13 +73,12 @@ public final class QuorumLines {
     copies.stream()
         .filter(MetadataCopy::isLatest)
         .findFirst()
-        .map(
-            latest ->
-                "The latest metadata log is on %s (epoch %d, log end offset %d)."
-                    .formatted(
-                        named("", copies, MetadataCopy::isLatest),
-                        latest.lastEpoch(),
-                        latest.logEndOffset()))
+        .map(latest ->
+            "The latest metadata log is on %s (epoch %d, log end offset %d)."
+                .formatted(
+                    named("", copies, MetadataCopy::isLatest),
+                    latest.lastEpoch(),
+                    latest.logEndOffset()))
         .ifPresent(sentences::add);
     String electable = named("", copies, copy -> Boolean.TRUE.equals(copy.canBeElected()));
     if (!electable.isEmpty()) {

@@ -42,10 +42,8 @@ public record RemovedValues(List<PlacedFinding> findings) {
     return PlacedFinding.areProven(findings)
         && findings.stream()
             .map(PlacedFinding::finding)
-            .allMatch(
-                each ->
-                    MissedKinds.choice(each).isEmpty()
-                        && !MissedKinds.isMissedOrLostWithSegment(each));
+            .allMatch(each ->
+                MissedKinds.choice(each).isEmpty() && !MissedKinds.isMissedOrLostWithSegment(each));
   }
 
   /** As in {@code probably removed 2 committed values}. */

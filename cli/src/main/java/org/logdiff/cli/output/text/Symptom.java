@@ -128,17 +128,15 @@ public enum Symptom {
   /** The same, but only if no older transaction is open. */
   public static Optional<Long> heldAt(Finding finding) {
     return stuckAt(finding)
-        .filter(
-            stable ->
-                LossDetail.recordsOf(finding).stream().allMatch(data -> data.first() <= stable));
+        .filter(stable ->
+            LossDetail.recordsOf(finding).stream().allMatch(data -> data.first() <= stable));
   }
 
   private static Stream<Effect.Seen> seen(Finding finding) {
     return finding.effects().stream()
-        .filter(
-            effect ->
-                effect.seen() != null
-                    && (finding.replica() == null || effect.replicas().contains(finding.replica())))
+        .filter(effect ->
+            effect.seen() != null
+                && (finding.replica() == null || effect.replicas().contains(finding.replica())))
         .map(Effect::seen);
   }
 

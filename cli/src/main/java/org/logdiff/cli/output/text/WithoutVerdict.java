@@ -21,13 +21,12 @@ public record WithoutVerdict(Standing standing, String why, List<TopicPartition>
     all.add(of(state, Standing.UNDETERMINED, "Undetermined at the last attempt"));
     state
         .outdatedByReason()
-        .forEach(
-            (reason, partitions) ->
-                all.add(
-                    new WithoutVerdict(
-                        Standing.OUTDATED,
-                        "Not compared since " + RememberedText.event(reason),
-                        partitions)));
+        .forEach((reason, partitions) ->
+            all.add(
+                new WithoutVerdict(
+                    Standing.OUTDATED,
+                    "Not compared since " + RememberedText.event(reason),
+                    partitions)));
     all.add(
         of(
             state,

@@ -30,11 +30,10 @@ public record WrittenTimes(List<Finding> findings) {
         bestDated()
             .filter(best -> bound().filter(all -> length(of(best)) < length(all) / 2).isPresent())
             .filter(best -> bound().filter(all -> !isOneSecond(all)).isPresent())
-            .map(
-                best ->
-                    ", and one "
-                        + (KindTable.of(best).lack().isMarker() ? "marker " : "tombstone ")
-                        + between(of(best), "between "));
+            .map(best ->
+                ", and one "
+                    + (KindTable.of(best).lack().isMarker() ? "marker " : "tombstone ")
+                    + between(of(best), "between "));
     return bound().map(all -> between(all, "at some time between ") + narrowest.orElse(""));
   }
 

@@ -196,10 +196,9 @@ final class Pages {
       throws ParserConfigurationException, SAXException, IOException {
     DocumentBuilder builder = DocumentBuilderFactory.newInstance().newDocumentBuilder();
     builder.setErrorHandler(null);
-    builder.setEntityResolver(
-        (publicId, systemId) -> {
-          throw new IOException("asks for " + systemId);
-        });
+    builder.setEntityResolver((publicId, systemId) -> {
+      throw new IOException("asks for " + systemId);
+    });
     return builder.parse(
         new InputSource(
             new StringReader(

@@ -87,9 +87,8 @@ class MistakesTest {
       }
     }
     if (Integer.getInteger("logdiff.mistakes") != null) {
-      outcomes.forEach(
-          (outcome, all) ->
-              System.out.println(outcome + " " + all.size() + " " + new TreeSet<>(all)));
+      outcomes.forEach((outcome, all) ->
+          System.out.println(outcome + " " + all.size() + " " + new TreeSet<>(all)));
     }
   }
 
@@ -373,10 +372,9 @@ class MistakesTest {
   private Run hangUp(String table) throws Exception {
     incident.cluster.leaders.beforeSend.add(
         () -> incident.produce(incident.disputed.get(5), "raced"));
-    incident.cluster.leaders.beforeSend.add(
-        () -> {
-          throw new KafkaException("hung up");
-        });
+    incident.cluster.leaders.beforeSend.add(() -> {
+      throw new KafkaException("hung up");
+    });
     return incident.answer(table, "approve\n").ends(1, "Run this script again soon");
   }
 

@@ -98,13 +98,12 @@ final class MockIncident implements AutoCloseable {
 
   /** Deletes a key, and lets the cleaners remove all its records. */
   void deleteAndCompact(String key) {
-    records.forEach(
-        (offset, record) -> {
-          if (record.getKey().equals(key)) {
-            List.of(1, 2, 3).forEach(broker -> log.remove(broker, offset));
-            cluster.leaders.remove("foo", offset);
-          }
-        });
+    records.forEach((offset, record) -> {
+      if (record.getKey().equals(key)) {
+        List.of(1, 2, 3).forEach(broker -> log.remove(broker, offset));
+        cluster.leaders.remove("foo", offset);
+      }
+    });
     log.skipOffset();
     live.remove(key);
     produce("1", "value");
@@ -112,12 +111,11 @@ final class MockIncident implements AutoCloseable {
 
   Set<String> servedBy(int broker) {
     Map<String, Boolean> last = new TreeMap<>();
-    records.forEach(
-        (offset, record) -> {
-          if (log.has(broker, offset)) {
-            last.put(record.getKey(), record.getValue());
-          }
-        });
+    records.forEach((offset, record) -> {
+      if (log.has(broker, offset)) {
+        last.put(record.getKey(), record.getValue());
+      }
+    });
     last.values().removeIf(hasValue -> !hasValue);
     return last.keySet();
   }

@@ -168,18 +168,16 @@ final class ModelCluster {
 
   private String describe(String pattern) {
     StringBuilder out = new StringBuilder();
-    topics.forEach(
-        (name, topic) -> {
-          if (name.matches(pattern) && !denied.contains("Describe " + name)) {
-            out.append(
-                "Topic: %s\tTopicId: %s\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: %s\n"
-                    .formatted(
-                        name, topic.id, topic.replicas.size(), list(topic.settings.entrySet())));
-            out.append(
-                "\tTopic: %s\tPartition: 0\tLeader: %d\tReplicas: %s\tIsr: %s\tElr: \tLastKnownElr: \n"
-                    .formatted(name, topic.leader, list(topic.replicas), list(topic.isr)));
-          }
-        });
+    topics.forEach((name, topic) -> {
+      if (name.matches(pattern) && !denied.contains("Describe " + name)) {
+        out.append(
+            "Topic: %s\tTopicId: %s\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: %s\n"
+                .formatted(name, topic.id, topic.replicas.size(), list(topic.settings.entrySet())));
+        out.append(
+            "\tTopic: %s\tPartition: 0\tLeader: %d\tReplicas: %s\tIsr: %s\tElr: \tLastKnownElr: \n"
+                .formatted(name, topic.leader, list(topic.replicas), list(topic.isr)));
+      }
+    });
     return out.toString();
   }
 
@@ -244,20 +242,19 @@ final class ModelCluster {
   }
 
   private Answer assign(Map<TopicPartition, List<Integer>> lists) {
-    lists.forEach(
-        (partition, replicas) -> {
-          Topic topic = topics.get(partition.topic());
-          for (int id : replicas) {
-            if (!topic.replicas.contains(id)) {
-              topic.copiedLeaders.add(topic.leader);
-              if (!stopped.contains(id)) {
-                topic.isr.add(id);
-              }
-            }
+    lists.forEach((partition, replicas) -> {
+      Topic topic = topics.get(partition.topic());
+      for (int id : replicas) {
+        if (!topic.replicas.contains(id)) {
+          topic.copiedLeaders.add(topic.leader);
+          if (!stopped.contains(id)) {
+            topic.isr.add(id);
           }
-          topic.isr.retainAll(replicas);
-          topic.replicas = replicas;
-        });
+        }
+      }
+      topic.isr.retainAll(replicas);
+      topic.replicas = replicas;
+    });
     return change(
         lists.values().stream()
             .map(ModelCluster::list)

@@ -189,11 +189,10 @@ class PartialRebuildTest {
     assertEquals(
         List.of("foo-0", "CONFIRMED_ON_2 bar-0"),
         commands(rebuilds.get(0), " mv ").stream()
-            .map(
-                text ->
-                    Stream.of("CONFIRMED_ON_2", "bar-0", "foo-0")
-                        .filter(text::contains)
-                        .collect(Collectors.joining(" ")))
+            .map(text ->
+                Stream.of("CONFIRMED_ON_2", "bar-0", "foo-0")
+                    .filter(text::contains)
+                    .collect(Collectors.joining(" ")))
             .toList());
   }
 

@@ -223,10 +223,9 @@ class RemedyScriptTest {
     prepare(keys("user-17"));
     cluster.leaders.beforeSend.add(
         () -> cluster.leaders.produce("foo", Bytes.ofUtf8("user-17").toArray(), "new"));
-    cluster.leaders.beforeSend.add(
-        () -> {
-          throw new KafkaException("the connection is lost");
-        });
+    cluster.leaders.beforeSend.add(() -> {
+      throw new KafkaException("the connection is lost");
+    });
     run().ends(1, "A write is not finished");
     run().ends(1, "is written again", "were written since").never("is not finished");
     assertEquals("new", cluster.leaders.store("foo").get("user-17"));

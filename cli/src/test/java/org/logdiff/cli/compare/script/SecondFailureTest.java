@@ -59,10 +59,9 @@ class SecondFailureTest {
     List<Integer> brokers = List.of(1, 2, 3);
     return IntStream.rangeClosed(1, CHANGES)
         .boxed()
-        .flatMap(
-            change ->
-                (change == TAKEN_OUT ? brokers : Effort.oneIn(3, change + 1, brokers))
-                    .stream().map(broker -> Arguments.of(change, broker)));
+        .flatMap(change ->
+            (change == TAKEN_OUT ? brokers : Effort.oneIn(3, change + 1, brokers))
+                .stream().map(broker -> Arguments.of(change, broker)));
   }
 
   @ParameterizedTest

@@ -145,10 +145,8 @@ class WayBackTest {
 
     // The JSON has each in its plan, and in the remedy of the partition.
     assertEquals(output.contains("json") ? 4 : 2, comparisons.size(), comparisons::toString);
-    comparisons.forEach(
-        each ->
-            assertTrue(
-                each.contains(" --away 2") && each.contains(" --no-unclean-election"), each));
+    comparisons.forEach(each ->
+        assertTrue(each.contains(" --away 2") && each.contains(" --no-unclean-election"), each));
   }
 
   @Test

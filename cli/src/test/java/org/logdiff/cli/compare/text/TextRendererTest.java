@@ -338,15 +338,14 @@ class TextRendererTest {
       assertEquals(
           List.of(),
           text.codePoints()
-              .filter(
-                  c ->
-                      c != '\n'
-                          && (Character.getType(c) == Character.CONTROL
-                              || c == 0x202e
-                              || c == 0x2066
-                              || c == 0x200b
-                              || c == 0x5d0
-                              || c == 0xfeff))
+              .filter(c ->
+                  c != '\n'
+                      && (Character.getType(c) == Character.CONTROL
+                          || c == 0x202e
+                          || c == 0x2066
+                          || c == 0x200b
+                          || c == 0x5d0
+                          || c == 0xfeff))
               .boxed()
               .toList());
     }
@@ -425,11 +424,10 @@ class TextRendererTest {
     String plain = text.toString().replaceAll("\u001b\\[[0-9;]*m", "");
     plain
         .lines()
-        .forEach(
-            line -> {
-              assertTrue(Printable.columns(line) <= 80 || isOneWord(line), line);
-              assertEquals(line.stripTrailing(), line);
-            });
+        .forEach(line -> {
+          assertTrue(Printable.columns(line) <= 80 || isOneWord(line), line);
+          assertEquals(line.stripTrailing(), line);
+        });
     assertFalse(
         plain.startsWith("\n") || plain.endsWith("\n\n") || plain.contains("\n\n\n"), plain);
     return text.toString();

@@ -95,10 +95,9 @@ class RecordDecoderTest {
         record.get("topic").asText(),
         Bytes.copyOf(data),
         Stream.of(Serialized.record(record).headers())
-            .map(
-                header ->
-                    new RecordHeader(
-                        Bytes.ofUtf8(header.key()), Optional.of(Bytes.copyOf(header.value()))))
+            .map(header ->
+                new RecordHeader(
+                    Bytes.ofUtf8(header.key()), Optional.of(Bytes.copyOf(header.value()))))
             .toList());
   }
 

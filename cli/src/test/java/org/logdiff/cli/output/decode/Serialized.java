@@ -63,10 +63,9 @@ final class Serialized {
         bytes(record.get("key")),
         bytes(record.get("value")),
         record.get("headers").properties().stream()
-            .map(
-                header ->
-                    new RecordHeader(
-                        header.getKey(), HexFormat.of().parseHex(header.getValue().asText())))
+            .map(header ->
+                new RecordHeader(
+                    header.getKey(), HexFormat.of().parseHex(header.getValue().asText())))
             .toArray(Header[]::new));
   }
 

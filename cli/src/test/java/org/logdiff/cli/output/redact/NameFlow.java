@@ -372,13 +372,11 @@ final class NameFlow extends TreePathScanner<List<Object>, Void> {
               && printedRecords.add(member)
               && trees.getTree(member) == null) {
             ElementFilter.fieldsIn(members)
-                .forEach(
-                    field ->
-                        flow(
-                            reduce(
-                                holdsText(field.asType()) ? read(field) : null,
-                                textOf(field.asType())),
-                            member));
+                .forEach(field ->
+                    flow(
+                        reduce(
+                            holdsText(field.asType()) ? read(field) : null, textOf(field.asType())),
+                        member));
           }
         }
       }
@@ -538,10 +536,9 @@ final class NameFlow extends TreePathScanner<List<Object>, Void> {
   /** The field of a record that has the name of a parameter or of a method. */
   private static List<VariableElement> component(Element owner, Element namesake) {
     return ElementFilter.fieldsIn(owner.getEnclosedElements()).stream()
-        .filter(
-            field ->
-                owner.getKind() == ElementKind.RECORD
-                    && field.getSimpleName().equals(namesake.getSimpleName()))
+        .filter(field ->
+            owner.getKind() == ElementKind.RECORD
+                && field.getSimpleName().equals(namesake.getSimpleName()))
         .toList();
   }
 

@@ -107,10 +107,9 @@ class NamesInSentencesTest {
     for (String module : List.of("format", "analysis", "live", "cli")) {
       try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java").toRealPath())) {
         files
-            .filter(
-                file ->
-                    file.toString().endsWith(".java")
-                        && !NOT_READ.matcher(file.toUri().getPath()).matches())
+            .filter(file ->
+                file.toString().endsWith(".java")
+                    && !NOT_READ.matcher(file.toUri().getPath()).matches())
             .forEach(sources::add);
       }
     }
@@ -124,24 +123,24 @@ class NamesInSentencesTest {
         Files.writeString(
             folder.resolve("Later.java"),
             """
-        import java.nio.file.Path;
-        import java.util.*;
-        import org.logdiff.format.privacy.Shown;
-        class Later {
-          record NotExamined(String what, String why) {}
-          NotExamined note(List<Path> files, String group, Exception e) {
-            List<String> reasons = new ArrayList<>();
-            files.stream().map(Object::toString).forEach(name -> add(name, reasons));
-            reasons.add("of %s".formatted(group));
-            reasons.add("of " + Shown.group(group));
-            System.out.println("not in a report: " + group);
-            return new NotExamined(e.getMessage(), String.join("; ", reasons));
-          }
-          void add(String text, List<String> all) {
-            all.add(text + " is gone");
-          }
-        }
-        """);
+            import java.nio.file.Path;
+            import java.util.*;
+            import org.logdiff.format.privacy.Shown;
+            class Later {
+              record NotExamined(String what, String why) {}
+              NotExamined note(List<Path> files, String group, Exception e) {
+                List<String> reasons = new ArrayList<>();
+                files.stream().map(Object::toString).forEach(name -> add(name, reasons));
+                reasons.add("of %s".formatted(group));
+                reasons.add("of " + Shown.group(group));
+                System.out.println("not in a report: " + group);
+                return new NotExamined(e.getMessage(), String.join("; ", reasons));
+              }
+              void add(String text, List<String> all) {
+                all.add(text + " is gone");
+              }
+            }
+            """);
 
     assertEquals(
         List.of("12", "15", "9"),

@@ -125,11 +125,9 @@ public final class OrderStreams {
         .suppress(
             Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()).withName("final"))
         .toStream()
-        .map(
-            (window, count) ->
-                KeyValue.pair(
-                    id + "/finals/" + window.key() + "@" + window.window().start(),
-                    count.toString()))
+        .map((window, count) ->
+            KeyValue.pair(
+                id + "/finals/" + window.key() + "@" + window.window().start(), count.toString()))
         .to(Orders.RESULTS);
     return builder.build(config);
   }
@@ -157,12 +155,11 @@ public final class OrderStreams {
       try (var all =
           store(instance, "visits", QueryableStoreTypes.<String, Long>sessionStore())
               .fetch(null, null)) {
-        all.forEachRemaining(
-            each ->
-                into.merge(
-                    role + "/visits/" + each.key.key(),
-                    each.value.toString(),
-                    (one, other) -> one + "," + other));
+        all.forEachRemaining(each ->
+            into.merge(
+                role + "/visits/" + each.key.key(),
+                each.value.toString(),
+                (one, other) -> one + "," + other));
       }
       return;
     }

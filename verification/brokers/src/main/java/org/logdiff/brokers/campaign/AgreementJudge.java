@@ -172,24 +172,21 @@ public record AgreementJudge(
         .valueStream()
         .filter(each -> each.at("/readings/0/faults/0/event").asText().equals("incomplete-copy"))
         .map(each -> each.at("/readings/0/replica").asText(each.path("replica").asText()))
-        .anyMatch(
-            doubted ->
-                Cluster.BROKERS.stream()
-                    .anyMatch(node -> !stopped.contains(node) && doubted.equals("kafka" + node)));
+        .anyMatch(doubted ->
+            Cluster.BROKERS.stream()
+                .anyMatch(node -> !stopped.contains(node) && doubted.equals("kafka" + node)));
   }
 
   private static boolean questionsEachCorrectReplica(JsonNode whole, JsonNode less) {
     return less.at("/remedy/truthful")
         .valueStream()
-        .allMatch(
-            correct ->
-                whole
-                    .path("notExamined")
-                    .valueStream()
-                    .anyMatch(
-                        note ->
-                            note.path("leavesVerdictOpen").asBoolean()
-                                && note.path("replica").equals(correct)));
+        .allMatch(correct ->
+            whole
+                .path("notExamined")
+                .valueStream()
+                .anyMatch(note ->
+                    note.path("leavesVerdictOpen").asBoolean()
+                        && note.path("replica").equals(correct)));
   }
 
   private boolean deniesOutageThatHappened(JsonNode finding) {
@@ -197,11 +194,9 @@ public record AgreementJudge(
         .path("assumptions")
         .valueStream()
         .map(JsonNode::asText)
-        .anyMatch(
-            assumed ->
-                returned.stream()
-                    .anyMatch(
-                        node -> assumed.matches(".*kafka" + node + "\\b.* had no outage:.*")));
+        .anyMatch(assumed ->
+            returned.stream()
+                .anyMatch(node -> assumed.matches(".*kafka" + node + "\\b.* had no outage:.*")));
   }
 
   private static boolean deniesSharedLoss(JsonNode finding, JsonNode whole) {
@@ -210,9 +205,8 @@ public record AgreementJudge(
         && finding
             .path("assumptions")
             .valueStream()
-            .anyMatch(
-                each ->
-                    each.asText().startsWith("no change of leader has cost all replicas a marker"));
+            .anyMatch(each ->
+                each.asText().startsWith("no change of leader has cost all replicas a marker"));
   }
 
   private static boolean deniesUncleanElection(JsonNode finding, JsonNode whole) {
@@ -242,13 +236,11 @@ public record AgreementJudge(
         && finding
             .path("readings")
             .valueStream()
-            .anyMatch(
-                cause ->
-                    cause.findValuesAsText("event").contains("tail-cut-off")
-                        ? hadUncleanElection(whole)
-                        : returned.stream()
-                            .anyMatch(
-                                node -> cause.path("replica").asText().equals("kafka" + node)));
+            .anyMatch(cause ->
+                cause.findValuesAsText("event").contains("tail-cut-off")
+                    ? hadUncleanElection(whole)
+                    : returned.stream()
+                        .anyMatch(node -> cause.path("replica").asText().equals("kafka" + node)));
   }
 
   private static boolean namesCorrectReplica(JsonNode partition) {

@@ -161,13 +161,12 @@ record ComparisonJudge(
     for (int node : claim.correct) {
       View own = views.get(node);
       if (views.values().stream()
-          .anyMatch(
-              other ->
-                  !other.stuck()
-                      && (own.stuck()
-                          || !recording
-                              .wrongKeys(partition, other)
-                              .containsAll(recording.wrongKeys(partition, own))))) {
+          .anyMatch(other ->
+              !other.stuck()
+                  && (own.stuck()
+                      || !recording
+                          .wrongKeys(partition, other)
+                          .containsAll(recording.wrongKeys(partition, own))))) {
         return Outcome.WRONG_REPLICA_CALLED_CORRECT;
       }
     }

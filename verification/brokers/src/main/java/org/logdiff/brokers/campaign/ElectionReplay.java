@@ -106,11 +106,10 @@ record ElectionReplay(Path directory, Recording recording, Questions questions) 
       }
     }
     last.values()
-        .removeIf(
-            write ->
-                write.fate() != Recording.Fate.COMMITTED
-                    || write.value() == null
-                    || write.offset() < shortest);
+        .removeIf(write ->
+            write.fate() != Recording.Fate.COMMITTED
+                || write.value() == null
+                || write.offset() < shortest);
     return last.values();
   }
 
@@ -125,12 +124,10 @@ record ElectionReplay(Path directory, Recording recording, Questions questions) 
   /** A marker that was lost earlier can keep a record from read_committed consumers. */
   private static boolean areServed(Collection<Write> writes, Collection<Recording.View> views) {
     return writes.stream()
-        .allMatch(
-            write ->
-                views.stream()
-                    .allMatch(
-                        view ->
-                            write.value().equals(view.values().get(write.key()))
-                                || (view.stuck() && view.hidden().contains(write.value()))));
+        .allMatch(write ->
+            views.stream()
+                .allMatch(view ->
+                    write.value().equals(view.values().get(write.key()))
+                        || (view.stuck() && view.hidden().contains(write.value()))));
   }
 }

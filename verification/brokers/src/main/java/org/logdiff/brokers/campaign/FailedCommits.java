@@ -52,11 +52,10 @@ public final class FailedCommits {
           Fate outcome =
               outcomes.getOrDefault(
                   new Producer(batch.producerId(), batch.producerEpoch()), Fate.UNKNOWN);
-          own.replaceAll(
-              write ->
-                  write.fate() == Fate.UNKNOWN && LogFiles.has(batch, write)
-                      ? write.with(outcome)
-                      : write);
+          own.replaceAll(write ->
+              write.fate() == Fate.UNKNOWN && LogFiles.has(batch, write)
+                  ? write.with(outcome)
+                  : write);
         }
       }
       writes.put(partition, own);

@@ -52,17 +52,16 @@ record PurgeHistory(Site site, Random random) {
     site.admin()
         .createTopics(
             policies.keySet().stream()
-                .map(
-                    topic ->
-                        new NewTopic(topic, PARTITIONS, (short) 3)
-                            .configs(
-                                Map.of(
-                                    "cleanup.policy",
-                                    policies.get(topic),
-                                    "segment.ms",
-                                    "600000",
-                                    "min.insync.replicas",
-                                    "2")))
+                .map(topic ->
+                    new NewTopic(topic, PARTITIONS, (short) 3)
+                        .configs(
+                            Map.of(
+                                "cleanup.policy",
+                                policies.get(topic),
+                                "segment.ms",
+                                "600000",
+                                "min.insync.replicas",
+                                "2")))
                 .toList())
         .all()
         .get();

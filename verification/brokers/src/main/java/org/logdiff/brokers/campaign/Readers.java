@@ -33,9 +33,8 @@ final class Readers {
   static Map<String, Map<Integer, Recording.View>> ofEachReplica(Site site) throws Exception {
     Map<TopicPartition, List<Integer>> assigned = new HashMap<>();
     site.partitions()
-        .forEach(
-            (partition, state) ->
-                assigned.put(partition, new ArrayList<>(Site.ids(state.replicas()))));
+        .forEach((partition, state) ->
+            assigned.put(partition, new ArrayList<>(Site.ids(state.replicas()))));
     assigned.keySet().removeIf(partition -> partition.topic().equals("__transaction_state"));
     Map<String, Map<Integer, Recording.View>> views = new TreeMap<>();
     for (int turn = 0; turn < Cluster.BROKERS.size(); turn++) {
@@ -44,11 +43,10 @@ final class Readers {
       assigned.values().forEach(replicas -> Collections.rotate(replicas, 1));
       site.reassign(assigned);
       ofLeaders(site, assigned.keySet())
-          .forEach(
-              (partition, view) ->
-                  views
-                      .computeIfAbsent(partition.toString(), any -> new TreeMap<>())
-                      .put(assigned.get(partition).get(0), view));
+          .forEach((partition, view) ->
+              views
+                  .computeIfAbsent(partition.toString(), any -> new TreeMap<>())
+                  .put(assigned.get(partition).get(0), view));
     }
     return views;
   }
@@ -107,18 +105,16 @@ final class Readers {
           Server.WAIT_MS,
           () -> {
             ConsumerRecords<String, String> polled = consumer.poll(Duration.ofMillis(200));
-            partitions.forEach(
-                each ->
-                    read.records
-                        .computeIfAbsent(each, any -> new ArrayList<>())
-                        .addAll(polled.records(each)));
+            partitions.forEach(each ->
+                read.records
+                    .computeIfAbsent(each, any -> new ArrayList<>())
+                    .addAll(polled.records(each)));
             return partitions.stream()
-                .allMatch(
-                    each ->
-                        consumer.position(each) >= read.ends.get(each)
-                            || (polled.isEmpty()
-                                && hasNothingBetween(
-                                    consumer.position(each), read.ends.get(each), each, site)));
+                .allMatch(each ->
+                    consumer.position(each) >= read.ends.get(each)
+                        || (polled.isEmpty()
+                            && hasNothingBetween(
+                                consumer.position(each), read.ends.get(each), each, site)));
           });
       return read;
     }

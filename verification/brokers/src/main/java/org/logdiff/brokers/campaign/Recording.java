@@ -111,9 +111,8 @@ record Recording(
     return view.stuck
         || writes.get(partition).stream()
             .filter(write -> write.value != null)
-            .anyMatch(
-                write ->
-                    (write.fate == Fate.ABORTED && view.values.containsValue(write.value))
-                        || (write.fate == Fate.COMMITTED && view.hidden.contains(write.value)));
+            .anyMatch(write ->
+                (write.fate == Fate.ABORTED && view.values.containsValue(write.value))
+                    || (write.fate == Fate.COMMITTED && view.hidden.contains(write.value)));
   }
 }

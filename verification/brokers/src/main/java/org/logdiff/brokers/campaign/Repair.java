@@ -203,9 +203,8 @@ record Repair(Path directory, Recording recording, Questions questions, Tally ta
         OptionalLong kept =
             key.path("replicas")
                 .valueStream()
-                .flatMap(
-                    replica ->
-                        Stream.concat(Stream.of(replica), replica.path("open").valueStream()))
+                .flatMap(replica ->
+                    Stream.concat(Stream.of(replica), replica.path("open").valueStream()))
                 .filter(record -> allowed.contains(record.at("/value/text").asText()))
                 .mapToLong(record -> record.path("offset").asLong())
                 .max();

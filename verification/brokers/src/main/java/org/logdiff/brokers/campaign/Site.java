@@ -100,12 +100,11 @@ final class Site implements AutoCloseable {
   /** By name, of the partitions that have a leader. */
   Map<String, Integer> leaders() {
     Map<String, Integer> leaders = new TreeMap<>();
-    partitions.forEach(
-        (partition, state) -> {
-          if (hasLeader(state)) {
-            leaders.put(partition.toString(), state.leader().id());
-          }
-        });
+    partitions.forEach((partition, state) -> {
+      if (hasLeader(state)) {
+        leaders.put(partition.toString(), state.leader().id());
+      }
+    });
     return leaders;
   }
 
@@ -239,9 +238,8 @@ final class Site implements AutoCloseable {
   /** Also elects the first replica of each list. All brokers must run. */
   void reassign(Map<TopicPartition, List<Integer>> replicas) throws Exception {
     Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
-    replicas.forEach(
-        (partition, nodes) ->
-            moves.put(partition, Optional.of(new NewPartitionReassignment(nodes))));
+    replicas.forEach((partition, nodes) ->
+        moves.put(partition, Optional.of(new NewPartitionReassignment(nodes))));
     admin.alterPartitionReassignments(moves).all().get();
     Waiting.until(
         "the replicas and leaders have moved",
@@ -249,12 +247,9 @@ final class Site implements AutoCloseable {
         () -> {
           elect(ElectionType.PREFERRED, replicas.keySet());
           return replicas.entrySet().stream()
-              .allMatch(
-                  each ->
-                      ids(partitions.get(each.getKey()).replicas()).equals(each.getValue())
-                          && each.getValue()
-                              .get(0)
-                              .equals(leaders().get(each.getKey().toString())));
+              .allMatch(each ->
+                  ids(partitions.get(each.getKey()).replicas()).equals(each.getValue())
+                      && each.getValue().get(0).equals(leaders().get(each.getKey().toString())));
         });
   }
 

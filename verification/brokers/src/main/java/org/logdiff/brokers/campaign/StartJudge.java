@@ -125,11 +125,10 @@ record StartJudge(Path directory, Recording recording, Recording.Start start) {
         }
       }
     }
-    destroyed.removeIf(
-        write ->
-            write.value() != null
-                && recording.views().get(partition).values().stream()
-                    .anyMatch(view -> view.values().containsValue(write.value())));
+    destroyed.removeIf(write ->
+        write.value() != null
+            && recording.views().get(partition).values().stream()
+                .anyMatch(view -> view.values().containsValue(write.value())));
     return destroyed;
   }
 
@@ -140,15 +139,13 @@ record StartJudge(Path directory, Recording recording, Recording.Start start) {
         && Files.readAllLines(leader.resolve("leader-epoch-checkpoint")).stream()
             .skip(2)
             .map(line -> line.split(" ", -1))
-            .noneMatch(
-                entry ->
-                    Integer.parseInt(entry[0]) > batch.partitionLeaderEpoch()
-                        && Long.parseLong(entry[1]) <= batch.baseOffset())
+            .noneMatch(entry ->
+                Integer.parseInt(entry[0]) > batch.partitionLeaderEpoch()
+                    && Long.parseLong(entry[1]) <= batch.baseOffset())
         && led.stream()
-            .noneMatch(
-                each ->
-                    each.lastOffset() >= batch.baseOffset()
-                        && each.partitionLeaderEpoch() < batch.partitionLeaderEpoch());
+            .noneMatch(each ->
+                each.lastOffset() >= batch.baseOffset()
+                    && each.partitionLeaderEpoch() < batch.partitionLeaderEpoch());
   }
 
   private List<Recording.Write> writesIn(String partition, RecordBatch batch) {

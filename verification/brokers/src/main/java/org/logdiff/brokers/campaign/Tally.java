@@ -34,10 +34,9 @@ public final class Tally {
   }
 
   public void print() {
-    counts.forEach(
-        (question, outcomes) -> {
-          System.out.println(question);
-          outcomes.forEach((outcome, count) -> System.out.printf("%7d  %s%n", count, outcome));
-        });
+    counts.forEach((question, outcomes) -> {
+      System.out.println(question);
+      outcomes.forEach((outcome, count) -> System.out.printf("%7d  %s%n", count, outcome));
+    });
   }
 }

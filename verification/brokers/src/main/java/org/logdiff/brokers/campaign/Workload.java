@@ -203,13 +203,12 @@ final class Workload implements AutoCloseable {
           Thread.sleep(DELETE_RETENTION_MS);
           List<String> open =
               site.admin().listTransactions().all().get().stream()
-                  .filter(
-                      each ->
-                          !Set.of(
-                                  TransactionState.EMPTY,
-                                  TransactionState.COMPLETE_COMMIT,
-                                  TransactionState.COMPLETE_ABORT)
-                              .contains(each.state()))
+                  .filter(each ->
+                      !Set.of(
+                              TransactionState.EMPTY,
+                              TransactionState.COMPLETE_COMMIT,
+                              TransactionState.COMPLETE_ABORT)
+                          .contains(each.state()))
                   .map(TransactionListing::transactionalId)
                   .toList();
           site.admin().fenceProducers(open).all().get();

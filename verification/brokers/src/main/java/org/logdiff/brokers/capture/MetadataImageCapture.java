@@ -246,11 +246,9 @@ public final class MetadataImageCapture {
     for (Map.Entry<?, ?> entry : map(field(call(image, "configs"), "data")).entrySet()) {
       ConfigResource resource = (ConfigResource) entry.getKey();
       map(field(entry.getValue(), "data"))
-          .forEach(
-              (name, value) ->
-                  lines.add(
-                      "config %s '%s' %s=%s"
-                          .formatted(resource.type(), resource.name(), name, value)));
+          .forEach((name, value) ->
+              lines.add(
+                  "config %s '%s' %s=%s".formatted(resource.type(), resource.name(), name, value)));
     }
     for (Object registration : map(call(call(image, "cluster"), "brokers")).values()) {
       Object versions = map(call(registration, "supportedFeatures")).get("metadata.version");

@@ -74,14 +74,13 @@ public final class SampleStore {
     String name = "consume-kafka" + view.leader() + "-" + partition + view.isolation() + ".tsv";
     List<String> lines =
         view.records().stream()
-            .map(
-                seen ->
-                    String.join(
-                        "\t",
-                        Long.toString(seen.offset()),
-                        Long.toString(seen.timestampMs()),
-                        escaped(seen.key()),
-                        escaped(seen.value())))
+            .map(seen ->
+                String.join(
+                    "\t",
+                    Long.toString(seen.offset()),
+                    Long.toString(seen.timestampMs()),
+                    escaped(seen.key()),
+                    escaped(seen.value())))
             .toList();
     Files.write(sample.resolve(name), lines);
   }

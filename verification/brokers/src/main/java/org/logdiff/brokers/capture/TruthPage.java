@@ -102,15 +102,14 @@ final class TruthPage {
     lines.add("|---|---|---|---|---|");
     truth.produced().stream()
         .limit(LONGEST_LIST)
-        .map(
-            p ->
-                String.format(
-                    "| %s | %d | %s | %s | %s |",
-                    p.partition(),
-                    p.offset(),
-                    p.key(),
-                    shortened(p.value()),
-                    p.transaction() == null ? "" : p.transaction()))
+        .map(p ->
+            String.format(
+                "| %s | %d | %s | %s | %s |",
+                p.partition(),
+                p.offset(),
+                p.key(),
+                shortened(p.value()),
+                p.transaction() == null ? "" : p.transaction()))
         .forEach(lines::add);
     more(truth.produced().size());
   }
@@ -118,11 +117,10 @@ final class TruthPage {
   private void listings(Truth truth) {
     truth
         .listings()
-        .forEach(
-            (title, listing) -> {
-              heading("foo-0 " + title);
-              fenced(listing);
-            });
+        .forEach((title, listing) -> {
+          heading("foo-0 " + title);
+          fenced(listing);
+        });
   }
 
   private void views(Truth truth) {

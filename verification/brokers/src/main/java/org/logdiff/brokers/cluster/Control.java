@@ -142,9 +142,8 @@ public final class Control {
   /** Gives a topic just these settings, in one change. */
   public void replaceTopicConfig(String topic, Map<String, String> wanted) throws Exception {
     List<AlterConfigOp> changes = new ArrayList<>();
-    wanted.forEach(
-        (name, value) ->
-            changes.add(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
+    wanted.forEach((name, value) ->
+        changes.add(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
     for (String name : topicConfig(topic).keySet()) {
       if (!wanted.containsKey(name)) {
         changes.add(new AlterConfigOp(new ConfigEntry(name, ""), AlterConfigOp.OpType.DELETE));
@@ -265,11 +264,10 @@ public final class Control {
         .describeTopics(topics)
         .allTopicNames()
         .get()
-        .forEach(
-            (name, topic) ->
-                topic
-                    .partitions()
-                    .forEach(each -> all.put(new TopicPartition(name, each.partition()), each)));
+        .forEach((name, topic) ->
+            topic
+                .partitions()
+                .forEach(each -> all.put(new TopicPartition(name, each.partition()), each)));
     return all;
   }
 
@@ -282,10 +280,9 @@ public final class Control {
       for (Map.Entry<String, LogDirDescription> logDir : broker.entrySet()) {
         logDir.getValue().replicaInfos().entrySet().stream()
             .filter(replica -> !replica.getValue().isFuture())
-            .forEach(
-                replica ->
-                    all.computeIfAbsent(replica.getKey(), any -> new ArrayList<>())
-                        .add(Path.of(logDir.getKey())));
+            .forEach(replica ->
+                all.computeIfAbsent(replica.getKey(), any -> new ArrayList<>())
+                    .add(Path.of(logDir.getKey())));
       }
     }
     return all;

@@ -83,14 +83,13 @@ public final class CountingProxy implements AutoCloseable {
 
   private static void inBackground(Work work) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                work.run();
-              } catch (IOException e) {
-                // one side has closed its socket
-              }
-            });
+        new Thread(() -> {
+          try {
+            work.run();
+          } catch (IOException e) {
+            // one side has closed its socket
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

@@ -49,11 +49,10 @@ public final class ToolHost {
   private ToolHost() {
     System.setOut(new PrintStream(out, true, StandardCharsets.UTF_8));
     System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
-    Exit.setExitProcedure(
-        (status, message) -> {
-          end(status);
-          throw new IllegalStateException("the tool has ended");
-        });
+    Exit.setExitProcedure((status, message) -> {
+      end(status);
+      throw new IllegalStateException("the tool has ended");
+    });
   }
 
   public static void main(String[] arguments) throws IOException, ReflectiveOperationException {

@@ -277,11 +277,10 @@ final class Cluster implements AutoCloseable {
    */
   void awaitCaughtUp(List<String> named) throws Exception {
     List<Integer> runningIds = running().stream().map(server -> server.id).toList();
-    awaitInSync(
-        (name, partition) ->
-            named.contains(name.toString())
-                || leader(partition) >= 0
-                || runningIds.containsAll(ids(partition.replicas())));
+    awaitInSync((name, partition) ->
+        named.contains(name.toString())
+            || leader(partition) >= 0
+            || runningIds.containsAll(ids(partition.replicas())));
   }
 
   private void awaitInSync(BiPredicate<TopicPartition, TopicPartitionInfo> isAwaited)
@@ -377,10 +376,8 @@ final class Cluster implements AutoCloseable {
             return false;
           }
           return running().stream()
-              .allMatch(
-                  server ->
-                      deleted.stream()
-                          .allMatch(each -> LogFiles.directory(server, each).isEmpty()));
+              .allMatch(server ->
+                  deleted.stream().allMatch(each -> LogFiles.directory(server, each).isEmpty()));
         });
     return deleted;
   }
@@ -399,9 +396,8 @@ final class Cluster implements AutoCloseable {
   private void configure(ConfigResource resource, String settings) throws Exception {
     Map<String, String> wanted = BrokerSettings.parse(settings);
     List<AlterConfigOp> changes = new ArrayList<>();
-    wanted.forEach(
-        (key, value) ->
-            changes.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
+    wanted.forEach((key, value) ->
+        changes.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
     await(
         resource.name() + " has " + wanted,
         () -> {
@@ -431,10 +427,8 @@ final class Cluster implements AutoCloseable {
     List<Path> segments = LogFiles.segments(broker, partition);
     String last = "-" + (LogFiles.baseOffset(segments.get(segments.size() - 1)) - 1) + ".";
     return LogFiles.list(remoteStorage().resolve(partition.toString())).stream()
-        .anyMatch(
-            upload ->
-                upload.getFileName().toString().contains(last)
-                    && Files.exists(upload.resolve("LOG")));
+        .anyMatch(upload ->
+            upload.getFileName().toString().contains(last) && Files.exists(upload.resolve("LOG")));
   }
 
   static List<Integer> ids(List<Node> nodes) {

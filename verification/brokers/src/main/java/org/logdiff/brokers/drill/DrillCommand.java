@@ -30,9 +30,8 @@ public final class DrillCommand {
   public static void main(String[] arguments) throws Exception {
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () ->
-                    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
+            new Thread(() ->
+                ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
     int status = 1;
     try {
       status = run(List.of(arguments));

@@ -139,12 +139,11 @@ final class Judge {
             () -> {
               consumer
                   .poll(Duration.ofMillis(200))
-                  .forEach(
-                      record ->
-                          values
-                              .computeIfAbsent(record.topic(), any -> new HashMap<>())
-                              .computeIfAbsent(record.key(), any -> new ArrayList<>())
-                              .add(Application.content(record.value(), record.headers())));
+                  .forEach(record ->
+                      values
+                          .computeIfAbsent(record.topic(), any -> new HashMap<>())
+                          .computeIfAbsent(record.key(), any -> new ArrayList<>())
+                          .add(Application.content(record.value(), record.headers())));
               unread.removeIf(each -> consumer.position(each) >= ends.get(each));
               return unread.isEmpty();
             });

@@ -66,11 +66,10 @@ final class Ledger {
 
   /** Changes the fate of those records that were to be served. */
   void decide(Fate fate, Predicate<Entry> which) {
-    entries.replaceAll(
-        old ->
-            old.fate == Fate.SERVED && which.test(old)
-                ? new Entry(old.topic, old.partition, old.offset, old.key, old.value, fate)
-                : old);
+    entries.replaceAll(old ->
+        old.fate == Fate.SERVED && which.test(old)
+            ? new Entry(old.topic, old.partition, old.offset, old.key, old.value, fate)
+            : old);
   }
 
   /** Notes that no file has these offsets, both inclusive, any more. */

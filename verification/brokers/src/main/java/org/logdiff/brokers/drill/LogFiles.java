@@ -77,9 +77,8 @@ final class LogFiles {
     try {
       for (Path segment : segments(broker, partition)) {
         if (batches(segment).stream()
-            .anyMatch(
-                batch ->
-                    batch.first() <= offset && offset <= batch.last() && batch.records() > 0)) {
+            .anyMatch(batch ->
+                batch.first() <= offset && offset <= batch.last() && batch.records() > 0)) {
           return true;
         }
       }

@@ -236,10 +236,9 @@ final class Operator {
             && answer
                 .text()
                 .lines()
-                .anyMatch(
-                    line ->
-                        line.contains("- " + name.group(1) + ": ")
-                            && line.contains("their only copy"))) {
+                .anyMatch(line ->
+                    line.contains("- " + name.group(1) + ": ")
+                        && line.contains("their only copy"))) {
           movedForRoom.put(
               file.getParent(), new TopicPartition(name.group(2), Integer.parseInt(name.group(3))));
         }

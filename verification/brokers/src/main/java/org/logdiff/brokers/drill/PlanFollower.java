@@ -252,12 +252,11 @@ final class PlanFollower {
       if (command.contains(" --known ")) {
         operator.mute(command.replaceFirst(".* --known ", ""));
       }
-      ANSWERS.forEach(
-          (placeholder, answer) -> {
-            if (command.endsWith(placeholder)) {
-              operator.answer(answer);
-            }
-          });
+      ANSWERS.forEach((placeholder, answer) -> {
+        if (command.endsWith(placeholder)) {
+          operator.answer(answer);
+        }
+      });
       // A question repeats the operator's own command, which is for the step's broker.
       JsonNode nodes =
           find(operations, "simulate-start").map(Step.Operation::nodes).orElse(instruction.hosts());

@@ -35,11 +35,10 @@ final class ProducerEpochExhausted implements Mishap {
         bytes ->
             MemoryRecords.readableRecords(bytes.duplicate())
                 .records()
-                .forEach(
-                    entry ->
-                        entry
-                            .value()
-                            .putShort(Short.BYTES + Long.BYTES, (short) (Short.MAX_VALUE - 2))));
+                .forEach(entry ->
+                    entry
+                        .value()
+                        .putShort(Short.BYTES + Long.BYTES, (short) (Short.MAX_VALUE - 2))));
     cluster.broker.install(KafkaRelease.old("4.2.1"));
     cluster.startAll();
     upgrade(cluster, "metadata.version", 25);

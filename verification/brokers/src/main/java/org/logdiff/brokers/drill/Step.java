@@ -55,12 +55,11 @@ record Step(JsonNode json) {
   List<Instruction> instructions() {
     return json.path("instructions")
         .valueStream()
-        .map(
-            each ->
-                new Instruction(
-                    each.path("commands").valueStream().map(JsonNode::asText).toList(),
-                    each.path("hosts"),
-                    each.path("logDir").asText()))
+        .map(each ->
+            new Instruction(
+                each.path("commands").valueStream().map(JsonNode::asText).toList(),
+                each.path("hosts"),
+                each.path("logDir").asText()))
         .toList();
   }
 

@@ -43,12 +43,10 @@ record Verdict(int served, int announced, List<String> failures) {
       }
     }
     List<String> failures = new ArrayList<>();
-    wrong.forEach(
-        (what, offsets) ->
-            failures.add(
-                "%s (%d records, offsets %d to %d)"
-                    .formatted(
-                        what, offsets.size(), offsets.get(0), offsets.get(offsets.size() - 1))));
+    wrong.forEach((what, offsets) ->
+        failures.add(
+            "%s (%d records, offsets %d to %d)"
+                .formatted(what, offsets.size(), offsets.get(0), offsets.get(offsets.size() - 1))));
     return new Verdict(served, announced, failures);
   }
 

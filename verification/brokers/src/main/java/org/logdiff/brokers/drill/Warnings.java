@@ -79,10 +79,9 @@ final class Warnings {
 
   boolean cover(Ledger.Entry entry) {
     return ranges.stream()
-        .anyMatch(
-            range ->
-                range.partition.equals(entry.topicPartition().toString())
-                    && entry.offset() >= range.first
-                    && entry.offset() <= range.last);
+        .anyMatch(range ->
+            range.partition.equals(entry.topicPartition().toString())
+                && entry.offset() >= range.first
+                && entry.offset() <= range.last);
   }
 }

@@ -316,22 +316,17 @@ public final class ProtocolMock implements AutoCloseable {
   public Topic createTopic(String name, int partitions, String id) {
     List<List<Integer>> assignments =
         IntStream.range(0, listeners.size())
-            .mapToObj(
-                first ->
-                    IntStream.range(0, 3)
-                        .mapToObj(i -> (first + i) % listeners.size() + 1)
-                        .toList())
+            .mapToObj(first ->
+                IntStream.range(0, 3).mapToObj(i -> (first + i) % listeners.size() + 1).toList())
             .toList();
     Topic topic =
         new Topic(
             Uuid.fromString(id),
             new ConcurrentHashMap<>(Map.of("cleanup.policy", "compact")),
             IntStream.range(0, partitions)
-                .mapToObj(
-                    i ->
-                        new Partition(
-                            assignments.get(listeners.size() == 3 ? 0 : i % listeners.size()),
-                            stopped))
+                .mapToObj(i ->
+                    new Partition(
+                        assignments.get(listeners.size() == 3 ? 0 : i % listeners.size()), stopped))
                 .toList());
     topics.put(name, topic);
     return topic;
@@ -406,14 +401,13 @@ public final class ProtocolMock implements AutoCloseable {
 
   private static void inBackground(Work work) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                work.run();
-              } catch (IOException e) {
-                return; // the client or the mock has closed the socket
-              }
-            });
+        new Thread(() -> {
+          try {
+            work.run();
+          } catch (IOException e) {
+            return; // the client or the mock has closed the socket
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }
@@ -480,39 +474,36 @@ public final class ProtocolMock implements AutoCloseable {
           .apiKeys()
           .add(new ApiVersionsResponseData.ApiVersion().setApiKey(ApiKeys.LEADER_AND_ISR.id));
     }
-    LATEST_VERSIONS.forEach(
-        (api, latest) ->
-            response
-                .apiKeys()
-                .add(
-                    new ApiVersionsResponseData.ApiVersion()
-                        .setApiKey(api.id)
-                        .setMinVersion(api.oldestVersion())
-                        .setMaxVersion(latest.shortValue())));
+    LATEST_VERSIONS.forEach((api, latest) ->
+        response
+            .apiKeys()
+            .add(
+                new ApiVersionsResponseData.ApiVersion()
+                    .setApiKey(api.id)
+                    .setMinVersion(api.oldestVersion())
+                    .setMaxVersion(latest.shortValue())));
     return response;
   }
 
   private ApiMessage metadata(MetadataRequestData request) {
     MetadataResponseData response = new MetadataResponseData().setClusterId(clusterId);
-    listeners.forEach(
-        (node, listener) -> {
-          if (!stopped.contains(node)) {
-            response
-                .brokers()
-                .add(
-                    new MetadataResponseData.MetadataResponseBroker()
-                        .setNodeId(node)
-                        .setHost("127.0.0.1")
-                        .setPort(listener.getLocalPort()));
-          }
-        });
+    listeners.forEach((node, listener) -> {
+      if (!stopped.contains(node)) {
+        response
+            .brokers()
+            .add(
+                new MetadataResponseData.MetadataResponseBroker()
+                    .setNodeId(node)
+                    .setHost("127.0.0.1")
+                    .setPort(listener.getLocalPort()));
+      }
+    });
     if (request.topics() == null) {
-      topics.forEach(
-          (name, topic) -> {
-            if (!hidden.contains(name)) {
-              response.topics().add(described(name, topic));
-            }
-          });
+      topics.forEach((name, topic) -> {
+        if (!hidden.contains(name)) {
+          response.topics().add(described(name, topic));
+        }
+      });
     } else {
       request.topics().forEach(each -> response.topics().add(described(each)));
     }
@@ -572,19 +563,18 @@ public final class ProtocolMock implements AutoCloseable {
               .setResourceName(each.resourceName())
               .setErrorCode(
                   (own.isEmpty() ? Errors.TOPIC_AUTHORIZATION_FAILED : Errors.NONE).code());
-      all.forEach(
-          (name, value) ->
-              result
-                  .configs()
-                  .add(
-                      new DescribeConfigsResponseData.DescribeConfigsResourceResult()
-                          .setName(name)
-                          .setValue(value)
-                          .setConfigSource(
-                              (own.containsKey(name)
-                                      ? ConfigSource.TOPIC_CONFIG
-                                      : ConfigSource.DEFAULT_CONFIG)
-                                  .id())));
+      all.forEach((name, value) ->
+          result
+              .configs()
+              .add(
+                  new DescribeConfigsResponseData.DescribeConfigsResourceResult()
+                      .setName(name)
+                      .setValue(value)
+                      .setConfigSource(
+                          (own.containsKey(name)
+                                  ? ConfigSource.TOPIC_CONFIG
+                                  : ConfigSource.DEFAULT_CONFIG)
+                              .id())));
       response.results().add(result);
     }
     return response;
@@ -606,16 +596,15 @@ public final class ProtocolMock implements AutoCloseable {
                   .setPartitions(
                       topic.partitions().stream()
                           .filter(number -> partition(topic.topic(), number).hasLog(node))
-                          .map(
-                              number ->
-                                  new DescribeLogDirsResponseData.DescribeLogDirsPartition()
-                                      .setPartitionIndex(number)
-                                      .setPartitionSize(
-                                          from(
-                                                  0,
-                                                  partition(topic.topic(), number).log(node),
-                                                  Integer.MAX_VALUE)
-                                              .sizeInBytes()))
+                          .map(number ->
+                              new DescribeLogDirsResponseData.DescribeLogDirsPartition()
+                                  .setPartitionIndex(number)
+                                  .setPartitionSize(
+                                      from(
+                                              0,
+                                              partition(topic.topic(), number).log(node),
+                                              Integer.MAX_VALUE)
+                                          .sizeInBytes()))
                           .toList()));
     }
     return new DescribeLogDirsResponseData().setResults(List.of(logDir));
@@ -634,12 +623,11 @@ public final class ProtocolMock implements AutoCloseable {
                     .setPartitionIndex(number)
                     .setActiveProducers(
                         partition(topic.name(), number).open(node).entrySet().stream()
-                            .map(
-                                open ->
-                                    new DescribeProducersResponseData.ProducerState()
-                                        .setProducerId(open.getKey())
-                                        .setLastTimestamp(1_000)
-                                        .setCurrentTxnStartOffset(open.getValue()))
+                            .map(open ->
+                                new DescribeProducersResponseData.ProducerState()
+                                    .setProducerId(open.getKey())
+                                    .setLastTimestamp(1_000)
+                                    .setCurrentTxnStartOffset(open.getValue()))
                             .toList()));
       }
       response.topics().add(answer);

@@ -68,14 +68,13 @@ public final class OldTools {
   /** Writes a batch to partition 0 of each topic; returns the offsets in this order. */
   public List<Long> produce(Map<String, List<KeyValue>> batches) throws Exception {
     StringBuilder lines = new StringBuilder();
-    batches.forEach(
-        (topic, records) -> {
-          for (KeyValue record : records) {
-            String value = record.value() == null ? NULL : record.value();
-            lines.append(String.join("\t", topic, record.key(), value)).append('\n');
-          }
-          lines.append('\n');
-        });
+    batches.forEach((topic, records) -> {
+      for (KeyValue record : records) {
+        String value = record.value() == null ? NULL : record.value();
+        lines.append(String.join("\t", topic, record.key(), value)).append('\n');
+      }
+      lines.append('\n');
+    });
     return client(lines.toString(), List.of("produce", bootstrapServers)).stream()
         .map(Long::valueOf)
         .toList();

@@ -126,10 +126,8 @@ public final class Writer implements TransactionalWriter {
             partition.topic(), partition.partition(), timestampMs, record.key(), record.value());
     record
         .headers()
-        .forEach(
-            (name, value) ->
-                out.headers()
-                    .add(name, value == null ? null : value.getBytes(StandardCharsets.UTF_8)));
+        .forEach((name, value) ->
+            out.headers().add(name, value == null ? null : value.getBytes(StandardCharsets.UTF_8)));
     return out;
   }
 

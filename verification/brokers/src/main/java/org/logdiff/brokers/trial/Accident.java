@@ -24,10 +24,8 @@ import org.logdiff.brokers.cluster.EvidenceCopy;
 enum Accident {
   NOTHING(at -> {}),
   BIT_FLIPPED(at -> at.edit(bytes -> flipped(bytes, at.random.nextInt(bytes.length), at.random))),
-  HEADER_BIT_FLIPPED(
-      at ->
-          at.edit(
-              bytes -> flipped(bytes, at.batchPosition(bytes) + at.random.nextInt(17), at.random))),
+  HEADER_BIT_FLIPPED(at ->
+      at.edit(bytes -> flipped(bytes, at.batchPosition(bytes) + at.random.nextInt(17), at.random))),
   SECTOR_ZEROED(at -> at.edit(bytes -> zeroed(bytes, at.random.nextInt(bytes.length) / 512 * 512))),
   CUT_ANYWHERE(at -> at.edit(bytes -> Arrays.copyOf(bytes, at.random.nextInt(bytes.length)))),
   CUT_BETWEEN_BATCHES(at -> at.edit(bytes -> Arrays.copyOf(bytes, at.batchPosition(bytes)))),

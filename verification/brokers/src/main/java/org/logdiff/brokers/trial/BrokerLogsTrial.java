@@ -60,10 +60,9 @@ public final class BrokerLogsTrial {
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::closeQuietly));
         cluster
             .brokers()
-            .forEach(
-                broker ->
-                    broker.jvmOptions.add(
-                        "-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd'T'HH:mm:ss.SSS"));
+            .forEach(broker ->
+                broker.jvmOptions.add(
+                    "-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd'T'HH:mm:ss.SSS"));
         // Each broker writes its local time, without a zone.
         cluster.node(2).jvmOptions.add("-Duser.timezone=Asia/Kolkata");
         cluster.formatAndStart();

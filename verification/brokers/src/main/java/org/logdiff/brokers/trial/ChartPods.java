@@ -205,14 +205,12 @@ final class ChartPods {
         + container
             .path("env")
             .valueStream()
-            .map(
-                each ->
-                    quoted(
-                        each.get("name").asText()
-                            + "="
-                            + each.path("value")
-                                .asText(
-                                    fields.get(each.at("/valueFrom/fieldRef/fieldPath").asText()))))
+            .map(each ->
+                quoted(
+                    each.get("name").asText()
+                        + "="
+                        + each.path("value")
+                            .asText(fields.get(each.at("/valueFrom/fieldRef/fieldPath").asText()))))
             .collect(Collectors.joining(" "));
   }
 

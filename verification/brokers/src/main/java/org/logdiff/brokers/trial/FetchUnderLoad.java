@@ -91,11 +91,10 @@ public final class FetchUnderLoad {
         .all()
         .get();
     FutureTask<Void> changes =
-        new FutureTask<>(
-            () -> {
-              change(admin);
-              return null;
-            });
+        new FutureTask<>(() -> {
+          change(admin);
+          return null;
+        });
     new Thread(changes).start();
     for (int round = 1; Instant.now().isBefore(end) && !changes.isDone(); round++) {
       Thread.sleep(PAUSE_MS);

@@ -101,10 +101,9 @@ final class Frameworks implements AutoCloseable {
             entries.addAll(content.keySet());
             entries.removeIf(entry -> Objects.equals(truth.get(entry), content.get(entry)));
             if (entries.stream()
-                .anyMatch(
-                    entry ->
-                        orders.isOfLastRound(entry)
-                            || (entry.startsWith("finals/") && !content.containsKey(entry)))) {
+                .anyMatch(entry ->
+                    orders.isOfLastRound(entry)
+                        || (entry.startsWith("finals/") && !content.containsKey(entry)))) {
               return false;
             }
             entries.forEach(entry -> wrong.put(each.id() + "/" + entry, content.get(entry)));
@@ -120,13 +119,12 @@ final class Frameworks implements AutoCloseable {
         json.readerForMapOf(String.class).readValue(streams.ask("stores", application.id()));
     reader
         .poll(Duration.ofMillis(100))
-        .forEach(
-            record ->
-                results.merge(
-                    record.key(),
-                    record.value(),
-                    (earlier, later) ->
-                        record.key().contains("/finals/") ? earlier + "," + later : later));
+        .forEach(record ->
+            results.merge(
+                record.key(),
+                record.value(),
+                (earlier, later) ->
+                    record.key().contains("/finals/") ? earlier + "," + later : later));
     String prefix = application.id() + "/";
     results.keySet().stream()
         .filter(key -> key.startsWith(prefix))

@@ -193,11 +193,9 @@ public final class FrameworksTrial {
             for (int broker : List.of(1, 3)) {
               if (stage.log(partition, broker).batches().stream()
                   .filter(batch -> batch.baseOffset() < ends.get(partition))
-                  .anyMatch(
-                      batch ->
-                          "ABORT".equals(batch.control())
-                              || batch.records().stream()
-                                  .anyMatch(record -> record.value() == null))) {
+                  .anyMatch(batch ->
+                      "ABORT".equals(batch.control())
+                          || batch.records().stream().anyMatch(record -> record.value() == null))) {
                 return false;
               }
             }
@@ -250,14 +248,13 @@ public final class FrameworksTrial {
   private void repairBesideTraffic() throws Exception {
     AtomicBoolean isOver = new AtomicBoolean();
     FutureTask<Void> traffic =
-        new FutureTask<>(
-            () -> {
-              while (!isOver.get()) {
-                orders.round(2, 2);
-                Thread.sleep(ROUND_MS);
-              }
-              return null;
-            });
+        new FutureTask<>(() -> {
+          while (!isOver.get()) {
+            orders.round(2, 2);
+            Thread.sleep(ROUND_MS);
+          }
+          return null;
+        });
     new Thread(traffic).start();
     Running host = tools.hostInOneJvm();
     try {

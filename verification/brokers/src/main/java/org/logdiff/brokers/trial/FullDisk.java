@@ -94,10 +94,8 @@ public final class FullDisk {
             "rlmm.config.remote.log.metadata.topic.replication.factor=1",
             "rlmm.config.remote.log.metadata.topic.min.isr=1",
             "rlmm.config.remote.log.metadata.topic.num.partitions=1")
-        .forEach(
-            line ->
-                node.set(
-                    line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1)));
+        .forEach(line ->
+            node.set(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1)));
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -147,10 +145,9 @@ public final class FullDisk {
       throws Exception {
     Map<String, String> config = new HashMap<>(Map.of("internal.segment.bytes", "4096"));
     Stream.of(settings)
-        .forEach(
-            line ->
-                config.put(
-                    line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1)));
+        .forEach(line ->
+            config.put(
+                line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1)));
     admin
         .createTopics(List.of(new NewTopic(topic, partitions, (short) 1).configs(config)))
         .all()
@@ -247,16 +244,15 @@ public final class FullDisk {
         "the upload hangs", WAIT_MS, () -> said("traces-0").contains("unfinished-upload"));
     JsonNode usage = usage();
     reasons.put("__cluster_metadata", "no-metadata-snapshot");
-    reasons.forEach(
-        (topic, ids) -> {
-          for (JsonNode each : usage.get("topics")) {
-            List<String> said = each.findValuesAsText("id");
-            require(
-                !each.get("topic").asText().equals(topic)
-                    || said.containsAll(List.of(ids.split(" ", -1))),
-                topic + " has " + said + ", not " + ids);
-          }
-        });
+    reasons.forEach((topic, ids) -> {
+      for (JsonNode each : usage.get("topics")) {
+        List<String> said = each.findValuesAsText("id");
+        require(
+            !each.get("topic").asText().equals(topic)
+                || said.containsAll(List.of(ids.split(" ", -1))),
+            topic + " has " + said + ", not " + ids);
+      }
+    });
     System.out.println("logdiff names " + reasons);
     EvidenceCopy.copyTree(logDir(), work.resolve("capture/kafka1"));
     Files.write(

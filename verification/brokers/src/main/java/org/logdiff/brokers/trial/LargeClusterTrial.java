@@ -286,19 +286,13 @@ public final class LargeClusterTrial {
         () -> {
           Thread.sleep(2000);
           return cluster.brokers().stream()
-              .allMatch(
-                  broker ->
-                      IntStream.range(0, partitions)
-                          .allMatch(
-                              number ->
-                                  Files.exists(
-                                      broker
-                                          .home()
-                                          .resolve(
-                                              topic
-                                                  + "-"
-                                                  + number
-                                                  + "/00000000000000000000.log"))));
+              .allMatch(broker ->
+                  IntStream.range(0, partitions)
+                      .allMatch(number ->
+                          Files.exists(
+                              broker
+                                  .home()
+                                  .resolve(topic + "-" + number + "/00000000000000000000.log"))));
         });
     byte[] value = new byte[VALUE_BYTES];
     new Random(1).nextBytes(value);
@@ -350,15 +344,14 @@ public final class LargeClusterTrial {
               ProcessHandle.current()
                   .children()
                   .filter(child -> !brokers.contains(child))
-                  .forEach(
-                      child -> {
-                        residentKib.accumulateAndGet(peakKib(child), Math::max);
-                        child
-                            .info()
-                            .totalCpuDuration()
-                            .ifPresent(
-                                time -> processorMs.accumulateAndGet(time.toMillis(), Math::max));
-                      });
+                  .forEach(child -> {
+                    residentKib.accumulateAndGet(peakKib(child), Math::max);
+                    child
+                        .info()
+                        .totalCpuDuration()
+                        .ifPresent(
+                            time -> processorMs.accumulateAndGet(time.toMillis(), Math::max));
+                  });
             },
             0,
             250,

@@ -193,10 +193,9 @@ final class ManyLosses {
 
   private static boolean isCleaned(ReplicaLog log) {
     return log.batches().stream()
-        .allMatch(
-            batch ->
-                !batch.transactional()
-                    && batch.records().stream().allMatch(record -> record.value() != null));
+        .allMatch(batch ->
+            !batch.transactional()
+                && batch.records().stream().allMatch(record -> record.value() != null));
   }
 
   /** Commits a transaction in each partition of {@link #IDLE}. */

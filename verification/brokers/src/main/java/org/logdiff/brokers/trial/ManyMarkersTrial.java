@@ -140,22 +140,20 @@ public final class ManyMarkersTrial {
       stage.createTopic(partition.topic(), 1, config);
     }
     try (KafkaProducer<String, String> plain = producer(Map.of())) {
-      forEachProducer(
-          number -> {
-            send(plain, ALL, "updated-" + number, "before", true);
-            send(plain, ALL, "deleted-" + number, "before", true);
-          });
+      forEachProducer(number -> {
+        send(plain, ALL, "updated-" + number, "before", true);
+        send(plain, ALL, "deleted-" + number, "before", true);
+      });
       plain.flush();
       forEachProducer(this::begin);
       stage.stop(2);
-      forEachProducer(
-          number -> {
-            end(number, commitsFirst(number));
-            // A cleaner removes a COMMIT only after the transaction's records.
-            if (commitsFirst(number)) {
-              send(plain, ALL, "updated-" + number, "after", true);
-            }
-          });
+      forEachProducer(number -> {
+        end(number, commitsFirst(number));
+        // A cleaner removes a COMMIT only after the transaction's records.
+        if (commitsFirst(number)) {
+          send(plain, ALL, "updated-" + number, "after", true);
+        }
+      });
       send(plain, ALL, "shared", "after", true);
     }
     for (TopicPartition partition : ALL) {
@@ -182,17 +180,16 @@ public final class ManyMarkersTrial {
   }
 
   private void replaceMarkers() throws Exception {
-    forEachProducer(
-        number -> {
-          producers.get(number).beginTransaction();
-          send(
-              producers.get(number),
-              List.of(REPLACED, CLEANED),
-              "next-" + number,
-              "second",
-              !commitsFirst(number));
-          end(number, !commitsFirst(number));
-        });
+    forEachProducer(number -> {
+      producers.get(number).beginTransaction();
+      send(
+          producers.get(number),
+          List.of(REPLACED, CLEANED),
+          "next-" + number,
+          "second",
+          !commitsFirst(number));
+      end(number, !commitsFirst(number));
+    });
     cleanUntilNone(
         CLEANED,
         batch ->

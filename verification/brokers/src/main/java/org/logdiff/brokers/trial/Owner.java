@@ -87,11 +87,10 @@ final class Owner {
   private Path exportKeys() throws IOException {
     Map<String, Set<String>> byTopic = new HashMap<>();
     shop.truth()
-        .forEach(
-            (partition, values) ->
-                byTopic
-                    .computeIfAbsent(partition.topic(), any -> new HashSet<>())
-                    .addAll(values.keySet()));
+        .forEach((partition, values) ->
+            byTopic
+                .computeIfAbsent(partition.topic(), any -> new HashSet<>())
+                .addAll(values.keySet()));
     Path lists = Files.createDirectory(directory.resolve("lists"));
     for (Map.Entry<String, Set<String>> topic : byTopic.entrySet()) {
       Files.writeString(
@@ -106,11 +105,10 @@ final class Owner {
         directory.resolve("decisions.csv"),
         UNDECIDED_ROW
             .matcher(Files.readString(table))
-            .replaceAll(
-                row ->
-                    saved.containsKey(row.group(1))
-                        ? "$1," + decision(saved.get(row.group(1)), truth) + ","
-                        : "$0"));
+            .replaceAll(row ->
+                saved.containsKey(row.group(1))
+                    ? "$1," + decision(saved.get(row.group(1)), truth) + ","
+                    : "$0"));
   }
 
   private static String decision(JsonNode key, Map<TopicPartition, Map<String, String>> truth) {
@@ -131,40 +129,34 @@ final class Owner {
   private void writeSomeAgain(Collection<JsonNode> saved) throws Exception {
     Map<String, String> lastOfTopic = new HashMap<>();
     saved.forEach(key -> lastOfTopic.put(key.path("topic").asText(), bytesOf(key)));
-    shop.write(
-        entities ->
-            IntStream.rangeClosed(1, entities.values().lastKey())
-                .filter(entity -> entities.key(entity).equals(lastOfTopic.get(entities.topic())))
-                .mapToObj(entities::put)
-                .toList());
+    shop.write(entities ->
+        IntStream.rangeClosed(1, entities.values().lastKey())
+            .filter(entity -> entities.key(entity).equals(lastOfTopic.get(entities.topic())))
+            .mapToObj(entities::put)
+            .toList());
   }
 
   /** Sends the current value of each listed key, in which a byte may be written in hex. */
   private void sendAgain(Path list) throws Exception {
     List<String> lines =
         Files.readAllLines(list).stream()
-            .map(
-                line ->
-                    Pattern.compile("\\\\x(\\p{XDigit}{2})")
-                        .matcher(line)
-                        .replaceAll(
-                            hex ->
-                                Matcher.quoteReplacement(
-                                    Character.toString(Integer.parseInt(hex.group(1), 16)))))
+            .map(line ->
+                Pattern.compile("\\\\x(\\p{XDigit}{2})")
+                    .matcher(line)
+                    .replaceAll(hex ->
+                        Matcher.quoteReplacement(
+                            Character.toString(Integer.parseInt(hex.group(1), 16)))))
             .toList();
     System.out.println("The application sends " + lines.size() + " keys again.");
-    shop.write(
-        entities ->
-            entities.values().entrySet().stream()
-                .filter(
-                    each ->
-                        lines.stream()
-                            .anyMatch(
-                                line ->
-                                    line.startsWith(entities.topic())
-                                        && line.endsWith(entities.key(each.getKey()))))
-                .map(each -> new Entities.Change(entities, each.getKey(), each.getValue()))
-                .toList());
+    shop.write(entities ->
+        entities.values().entrySet().stream()
+            .filter(each ->
+                lines.stream()
+                    .anyMatch(line ->
+                        line.startsWith(entities.topic())
+                            && line.endsWith(entities.key(each.getKey()))))
+            .map(each -> new Entities.Change(entities, each.getKey(), each.getValue()))
+            .toList());
   }
 
   private static TopicPartition partitionOf(JsonNode key) {

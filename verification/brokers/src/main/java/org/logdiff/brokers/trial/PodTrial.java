@@ -350,15 +350,14 @@ public final class PodTrial {
     return Pattern.compile("(?s)<pre class=\"command\">(.*?)</pre>")
         .matcher(Files.readString(saved))
         .results()
-        .map(
-            found ->
-                found
-                    .group(1)
-                    .replace("&quot;", "\"")
-                    .replace("&#39;", "'")
-                    .replace("&lt;", "<")
-                    .replace("&gt;", ">")
-                    .replace("&amp;", "&"))
+        .map(found ->
+            found
+                .group(1)
+                .replace("&quot;", "\"")
+                .replace("&#39;", "'")
+                .replace("&lt;", "<")
+                .replace("&gt;", ">")
+                .replace("&amp;", "&"))
         .toList();
   }
 

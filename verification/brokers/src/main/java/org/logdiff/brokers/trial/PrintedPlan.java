@@ -72,11 +72,9 @@ final class PrintedPlan {
     return action.path("targets").findValues("partition").stream()
         .filter(JsonNode::isTextual) // a step about a whole node has none
         .map(JsonNode::asText)
-        .map(
-            name ->
-                new TopicPartition(
-                    name.replaceFirst("-\\d+$", ""),
-                    Integer.parseInt(name.replaceFirst(".*-", ""))))
+        .map(name ->
+            new TopicPartition(
+                name.replaceFirst("-\\d+$", ""), Integer.parseInt(name.replaceFirst(".*-", ""))))
         .toList();
   }
 
@@ -172,9 +170,8 @@ final class PrintedPlan {
     return action
         .path("operations")
         .valueStream()
-        .anyMatch(
-            each ->
-                each.path("instruction").asInt() == instruction && typeOf(each).equals(operation));
+        .anyMatch(each ->
+            each.path("instruction").asInt() == instruction && typeOf(each).equals(operation));
   }
 
   private void type(String command) throws Exception {

@@ -198,13 +198,11 @@ final class ProductionCluster implements AutoCloseable {
         "the running brokers are the ISRs",
         () ->
             control.partitions().values().stream()
-                .allMatch(
-                    partition ->
-                        partition.replicas().stream()
-                            .allMatch(
-                                node ->
-                                    cluster.node(node.id()).isRunning()
-                                        == partition.isr().contains(node))));
+                .allMatch(partition ->
+                    partition.replicas().stream()
+                        .allMatch(node ->
+                            cluster.node(node.id()).isRunning()
+                                == partition.isr().contains(node))));
   }
 
   void electPreferredLeaders() throws Exception {

@@ -91,16 +91,15 @@ final class ProductionRepair {
   private void repairBesideTraffic(List<Store> stores) throws Exception {
     AtomicBoolean isOver = new AtomicBoolean();
     FutureTask<Void> traffic =
-        new FutureTask<>(
-            () -> {
-              while (!isOver.get()) {
-                production.live(1);
-                for (Store store : stores) {
-                  store.catchUp();
-                }
-              }
-              return null;
-            });
+        new FutureTask<>(() -> {
+          while (!isOver.get()) {
+            production.live(1);
+            for (Store store : stores) {
+              store.catchUp();
+            }
+          }
+          return null;
+        });
     int sentBefore = shop.recordsSent();
     new Thread(traffic).start();
     try {

@@ -48,13 +48,13 @@ public final class SecondFailureTrial {
   /** Stands before one of Kafka's tools, and waits after the change with the number HOLD. */
   private static final String HOLDING_TOOL =
       """
-    '%s' "$@" || exit
-    [[ $* =~ --execute|--alter|--path-to-json-file ]] || exit 0
-    echo >>"$STATE_DIR.changes"
-    (($(wc -l <"$STATE_DIR.changes") == HOLD)) || exit 0
-    touch "$STATE_DIR.held"
-    while [ -e "$STATE_DIR.held" ]; do sleep 1; done
-    """;
+      '%s' "$@" || exit
+      [[ $* =~ --execute|--alter|--path-to-json-file ]] || exit 0
+      echo >>"$STATE_DIR.changes"
+      (($(wc -l <"$STATE_DIR.changes") == HOLD)) || exit 0
+      touch "$STATE_DIR.held"
+      while [ -e "$STATE_DIR.held" ]; do sleep 1; done
+      """;
 
   /**
    * @param nextRun if present, the script is killed too, and is run with this option during the
@@ -105,11 +105,10 @@ public final class SecondFailureTrial {
     Path work = Files.createDirectories(Path.of(arguments[0])).toAbsolutePath();
     List<List<Failure>> rounds =
         chosen(Cluster.BROKERS, "", arguments).stream()
-            .map(
-                broker ->
-                    chosen(CHANGES, "@", arguments).stream()
-                        .flatMap(change -> Failure.allOf(broker, change))
-                        .toList())
+            .map(broker ->
+                chosen(CHANGES, "@", arguments).stream()
+                    .flatMap(change -> Failure.allOf(broker, change))
+                    .toList())
             .toList();
     String release =
         Stream.of(arguments)

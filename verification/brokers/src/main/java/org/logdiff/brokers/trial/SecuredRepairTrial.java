@@ -203,14 +203,12 @@ public final class SecuredRepairTrial {
         Pattern.compile("(?md)^  keys-rewritten-0: (.*) was written at offset \\d+$")
             .matcher(Files.readString(work.resolve("rewritten.txt"), ISO_8859_1))
             .results()
-            .map(
-                match ->
-                    Pattern.compile("\\\\x(..)")
-                        .matcher(match.group(1))
-                        .replaceAll(
-                            hex ->
-                                Matcher.quoteReplacement(
-                                    Character.toString(Integer.parseInt(hex.group(1), 16)))))
+            .map(match ->
+                Pattern.compile("\\\\x(..)")
+                    .matcher(match.group(1))
+                    .replaceAll(hex ->
+                        Matcher.quoteReplacement(
+                            Character.toString(Integer.parseInt(hex.group(1), 16)))))
             .collect(Collectors.toSet());
     Set<String> writable = new HashSet<>(keys.all());
     expect(true, writable.contains("back\\"), "whether back\\ is among the keys to write");

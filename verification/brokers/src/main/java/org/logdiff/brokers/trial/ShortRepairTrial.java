@@ -38,7 +38,8 @@ public final class ShortRepairTrial {
             $(find . -maxdepth 1 -type f ! -name "cleaner-*" ! -name "log-start-*" ! -name "*.tmp") \
             $(ls -dU __*/ ledger-*/ accounts-*/ cleaner-*point log-start-*point 2>/dev/null)) |
             tar -xf - -C "$WHOLE_COPIES/$node"
-          done""";
+          done\
+          """;
 
   /** What the plan is made from. */
   private enum Evidence {

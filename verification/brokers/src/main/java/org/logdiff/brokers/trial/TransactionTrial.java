@@ -277,14 +277,13 @@ public final class TransactionTrial implements AutoCloseable {
     for (JsonNode blocked : report.get("blocked")) {
       each(blocked.get("open"))
           .filter(one -> one.get("waiting").asText().matches(waiting))
-          .forEach(
-              one ->
-                  open.add(
-                      blocked.get("partition").asText()
-                          + " "
-                          + one.get("producerId")
-                          + " "
-                          + one.at("/offsets/0")));
+          .forEach(one ->
+              open.add(
+                  blocked.get("partition").asText()
+                      + " "
+                      + one.get("producerId")
+                      + " "
+                      + one.at("/offsets/0")));
     }
     return open;
   }

@@ -239,11 +239,10 @@ public final class WatchTrial {
   private static String rules() throws IOException {
     Pattern time = Pattern.compile("(?<=for: )(\\d+)([mh])|(\\d+) \\* (60|3600)");
     return time.matcher(Files.readString(Path.of("deploy", "alerts.yaml")))
-        .replaceAll(
-            found ->
-                found.group(1) != null
-                    ? shortened(found.group(1), found.group(2).equals("h")) + "s"
-                    : Long.toString(shortened(found.group(3), found.group(4).equals("3600"))));
+        .replaceAll(found ->
+            found.group(1) != null
+                ? shortened(found.group(1), found.group(2).equals("h")) + "s"
+                : Long.toString(shortened(found.group(3), found.group(4).equals("3600"))));
   }
 
   private static long shortened(String number, boolean isHours) {
@@ -366,9 +365,8 @@ public final class WatchTrial {
         prometheus
             .query("logdiff_findings{severity=\"error\"}")
             .valueStream()
-            .map(
-                each ->
-                    each.at("/metric/topic").asText() + " " + each.at("/metric/replica").asText())
+            .map(each ->
+                each.at("/metric/topic").asText() + " " + each.at("/metric/replica").asText())
             .toList();
     expect(true, blamed.toString().matches("\\[accounts \\D*2]"), "who is blamed: " + blamed);
     until("the report", () -> Prometheus.get(address + "/report").contains("lost-tombstone"));

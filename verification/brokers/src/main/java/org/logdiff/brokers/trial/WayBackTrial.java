@@ -197,11 +197,10 @@ public final class WayBackTrial {
     Files.write(
         plan.directory.resolve("decisions.csv"),
         Files.readAllLines(plan.writeTable(action)).stream()
-            .map(
-                row ->
-                    row.replaceFirst(
-                        "^(k\\w+),(,.*,(keep[^,]*),)",
-                        row.contains(deleted) ? "$1,delete$2" : "$1,$3$2"))
+            .map(row ->
+                row.replaceFirst(
+                    "^(k\\w+),(,.*,(keep[^,]*),)",
+                    row.contains(deleted) ? "$1,delete$2" : "$1,$3$2"))
             .toList());
     plan.start(commands(action, "commands").get(1)).ends(0, "");
   }

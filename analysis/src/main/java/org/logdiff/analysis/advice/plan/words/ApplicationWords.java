@@ -85,15 +85,14 @@ record ApplicationWords(Subject subject) {
     List<String> names =
         subject.targets().stream()
             .map(target -> target.assessment().disputes().downstream())
-            .flatMap(
-                each ->
-                    Stream.concat(
-                        each
-                            .application()
-                            .filter(any -> each.isOf(Application.Framework.STREAMS))
-                            .map(Application::name)
-                            .stream(),
-                        each.streamsReaders().stream()))
+            .flatMap(each ->
+                Stream.concat(
+                    each
+                        .application()
+                        .filter(any -> each.isOf(Application.Framework.STREAMS))
+                        .map(Application::name)
+                        .stream(),
+                    each.streamsReaders().stream()))
             .distinct()
             .sorted()
             .toList();

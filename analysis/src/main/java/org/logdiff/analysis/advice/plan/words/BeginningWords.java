@@ -128,10 +128,8 @@ record BeginningWords(Subject subject) {
     for (Target target : subject.targets()) {
       if (!elected.contains(target)) {
         Subject.topicPartition(target)
-            .forEach(
-                each ->
-                    starts.put(
-                        each, target.findings().get(0).candidateOffsets().get(0).last() + 1));
+            .forEach(each ->
+                starts.put(each, target.findings().get(0).candidateOffsets().get(0).last() + 1));
       }
     }
     AdviceBuilder advice =

@@ -234,10 +234,9 @@ record ClusterWords(Subject subject) {
 
   private String alsoAtStake(List<Finding> findings) {
     String partitions =
-        subject.partitions(
-            target ->
-                !target.assessment().isLogDir()
-                    && target.findings().stream().anyMatch(ClusterWords::isFoundForPlan));
+        subject.partitions(target ->
+            !target.assessment().isLogDir()
+                && target.findings().stream().anyMatch(ClusterWords::isFoundForPlan));
     String what = partitions.isEmpty() ? "other partitions" : partitions;
     if (findings.stream().anyMatch(each -> each.kind() == FindingKind.START_LOSES_RECORDS)) {
       return "a start would lose records of " + what;
@@ -341,32 +340,28 @@ record ClusterWords(Subject subject) {
     }
     List<String> files =
         subject.targets().stream()
-            .flatMap(
-                target ->
-                    target.findings().stream()
-                        .filter(finding -> finding.kind() == FindingKind.DAMAGED_BATCH)
-                        .filter(finding -> isOwn(finding, target))
-                        .flatMap(finding -> finding.exhibits().stream().limit(1))
-                        .map(
-                            end ->
-                                "%s/%s has %d bytes here"
-                                    .formatted(
-                                        target.partition(),
-                                        end.file().getFileName(),
-                                        subject
-                                            .copies()
-                                            .originalBytes(
-                                                end.file(), end.position() + end.length()))))
+            .flatMap(target ->
+                target.findings().stream()
+                    .filter(finding -> finding.kind() == FindingKind.DAMAGED_BATCH)
+                    .filter(finding -> isOwn(finding, target))
+                    .flatMap(finding -> finding.exhibits().stream().limit(1))
+                    .map(end ->
+                        "%s/%s has %d bytes here"
+                            .formatted(
+                                target.partition(),
+                                end.file().getFileName(),
+                                subject
+                                    .copies()
+                                    .originalBytes(end.file(), end.position() + end.length()))))
             .distinct()
             .toList();
     return new AdviceBuilder(
             "Check that the fault is on " + subject.broker() + ", and not only in this copy")
         .sayIf(
             subject.targets().stream()
-                .allMatch(
-                    target ->
-                        target.findings().stream()
-                            .allMatch(each -> each.replica() != null && !isOwn(each, target))),
+                .allMatch(target ->
+                    target.findings().stream()
+                        .allMatch(each -> each.replica() != null && !isOwn(each, target))),
             "The findings name another broker, but they rest on records that the copy of "
                 + subject.broker()
                 + " lacks.")
@@ -403,17 +398,16 @@ record ClusterWords(Subject subject) {
         .say(
             "Read them from its log dir.",
             subject.targets().stream()
-                .map(
-                    target ->
-                        export(target)
-                            .and("--isolation read_uncommitted")
-                            .and(
-                                target.offsets().stream()
-                                    .sorted()
-                                    .limit(1)
-                                    .map(first -> "--offsets " + first + "..")
-                                    .toList())
-                            .and("--out " + PosixShell.path(target.partition() + ".jsonl")))
+                .map(target ->
+                    export(target)
+                        .and("--isolation read_uncommitted")
+                        .and(
+                            target.offsets().stream()
+                                .sorted()
+                                .limit(1)
+                                .map(first -> "--offsets " + first + "..")
+                                .toList())
+                        .and("--out " + PosixShell.path(target.partition() + ".jsonl")))
                 .toList())
         .say(
             subject.writingAgain(

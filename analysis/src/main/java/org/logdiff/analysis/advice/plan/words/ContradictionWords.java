@@ -175,10 +175,9 @@ record ContradictionWords(Subject subject) {
 
   private static Command resetOffsets(String group, Map<TopicPartition, Long> offsets) {
     List<String> entries = new ArrayList<>();
-    offsets.forEach(
-        (partition, offset) ->
-            entries.add(
-                PosixShell.word(partition.topic() + "," + partition.partition() + "," + offset)));
+    offsets.forEach((partition, offset) ->
+        entries.add(
+            PosixShell.word(partition.topic() + "," + partition.partition() + "," + offset)));
     return Command.of("printf '%s\\n'")
         .and(entries)
         .and(
@@ -228,15 +227,14 @@ record ContradictionWords(Subject subject) {
    */
   private List<Command> forSegments(String command, String before) {
     return subject.files().stream()
-        .map(
-            file -> {
-              String directory = file.substring(0, file.indexOf('/'));
-              String base = file.substring(directory.length() + 1).replaceFirst("\\..*", "");
-              return Command.changing(
-                      "(cd " + HostCommands.LOG_DIR + "/" + PosixShell.word(directory) + " &&")
-                  .and(before.isEmpty() ? List.of() : List.of(before.replace("%s", base)))
-                  .and("for file in " + base + ".*; do", command + " || exit; done)");
-            })
+        .map(file -> {
+          String directory = file.substring(0, file.indexOf('/'));
+          String base = file.substring(directory.length() + 1).replaceFirst("\\..*", "");
+          return Command.changing(
+                  "(cd " + HostCommands.LOG_DIR + "/" + PosixShell.word(directory) + " &&")
+              .and(before.isEmpty() ? List.of() : List.of(before.replace("%s", base)))
+              .and("for file in " + base + ".*; do", command + " || exit; done)");
+        })
         .toList();
   }
 }

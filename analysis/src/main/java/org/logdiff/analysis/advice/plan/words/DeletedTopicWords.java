@@ -111,11 +111,10 @@ final class DeletedTopicWords {
                 isKnown
                     ? "--replica-assignment "
                         + origin.assignment().stream()
-                            .map(
-                                nodes ->
-                                    nodes.stream()
-                                        .map(String::valueOf)
-                                        .collect(Collectors.joining(":")))
+                            .map(nodes ->
+                                nodes.stream()
+                                    .map(String::valueOf)
+                                    .collect(Collectors.joining(":")))
                             .collect(Collectors.joining(","))
                     : "--partitions \"${PARTITIONS:?}\"");
     for (Map.Entry<String, String> setting : settings.entrySet()) {

@@ -48,12 +48,11 @@ record DirectoryWords(Subject subject) {
               HostCommands.moveReplicasAway(List.of(directory.getFileName().toString())))
           .in(subject.copies().originalOf(directory).getParent());
     }
-    undecided.forEach(
-        copies ->
-            advice.say(
-                "The files do not show whether "
-                    + copies
-                    + " was in use last. Compare each with another replica, or look into the broker's log, and move the other one out of its log dir."));
+    undecided.forEach(copies ->
+        advice.say(
+            "The files do not show whether "
+                + copies
+                + " was in use last. Compare each with another replica, or look into the broker's log, and move the other one out of its log dir."));
     return advice
         .sayIf(!undecided.isEmpty(), CheckpointEntries.RESET_CLEANER_BY_HAND)
         .say(
@@ -102,12 +101,11 @@ record DirectoryWords(Subject subject) {
       String stray = Directories.of(finding).get(0).getFileName().toString();
       PartitionDirectoryName.parse(stray)
           .map(name -> name.partition().toString())
-          .ifPresent(
-              partition -> {
-                commands.add(HostCommands.putInPlace(stray, partition));
-                Directories.topicIdToWrite(finding)
-                    .ifPresent(id -> commands.add(HostCommands.writeTopicId(partition, id)));
-              });
+          .ifPresent(partition -> {
+            commands.add(HostCommands.putInPlace(stray, partition));
+            Directories.topicIdToWrite(finding)
+                .ifPresent(id -> commands.add(HostCommands.writeTopicId(partition, id)));
+          });
     }
 
     return new AdviceBuilder(
@@ -129,12 +127,11 @@ record DirectoryWords(Subject subject) {
   /** For the directories whose topic id the metadata shows. */
   List<Command> writeTopicIds() {
     return subject.targets().stream()
-        .flatMap(
-            target ->
-                target.findings().stream()
-                    .flatMap(finding -> Directories.topicIdToWrite(finding).stream())
-                    .limit(1)
-                    .map(id -> HostCommands.writeTopicId(target.partition(), id)))
+        .flatMap(target ->
+            target.findings().stream()
+                .flatMap(finding -> Directories.topicIdToWrite(finding).stream())
+                .limit(1)
+                .map(id -> HostCommands.writeTopicId(target.partition(), id)))
         .toList();
   }
 
@@ -149,10 +146,8 @@ record DirectoryWords(Subject subject) {
     List<String> brief =
         directories.stream()
             .map(subject.copies()::originalOf)
-            .map(
-                path ->
-                    path.subpath(Math.max(0, path.getNameCount() - 2), path.getNameCount())
-                        .toString())
+            .map(path ->
+                path.subpath(Math.max(0, path.getNameCount() - 2), path.getNameCount()).toString())
             .toList();
     return brief.stream().distinct().count() == brief.size()
         ? brief

@@ -105,11 +105,9 @@ final class ExportWords {
     boolean waits = step.awaitsEachRecord();
     List<Command> commands =
         alike.values().stream()
-            .map(
-                some ->
-                    forEach(
-                        some,
-                        producer == Producer.KCAT ? kcat(some) : consoleProducer(some, waits)))
+            .map(some ->
+                forEach(
+                    some, producer == Producer.KCAT ? kcat(some) : consoleProducer(some, waits)))
             .toList();
     String effect =
         producer == Producer.KCAT

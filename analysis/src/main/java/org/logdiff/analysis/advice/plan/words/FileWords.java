@@ -152,10 +152,9 @@ record FileWords(Subject subject) {
                           == subject.targets().size()
                       ? Title.of(
                               (subject.targets().stream()
-                                          .anyMatch(
-                                              each ->
-                                                  each.preconditions()
-                                                      .contains(Precondition.FAULT_CONFIRMED))
+                                          .anyMatch(each ->
+                                              each.preconditions()
+                                                  .contains(Precondition.FAULT_CONFIRMED))
                                       ? "If the fault is confirmed, salvage "
                                       : "Salvage ")
                                   + subject.partitions()
@@ -284,20 +283,16 @@ record FileWords(Subject subject) {
   private List<Command> salvageCommands() {
     Set<String> needingOthers = needingOthers();
     return subject.directories().stream()
-        .map(
-            name ->
-                Command.of(
-                        "logdiff salvage " + HostCommands.LOG_DIR,
-                        "-p " + PosixShell.word(name),
-                        "--out " + HostCommands.newFolder("salvaged") + "/" + PosixShell.word(name))
-                    .and(
-                        subject.action().leavesBrokerStopped()
-                            ? List.of("--keep-stopped")
-                            : List.of())
-                    .and(
-                        needingOthers.contains(name)
-                            ? "--beside ${OTHER_LOG_DIRS:?}"
-                            : HostCommands.BESIDE))
+        .map(name ->
+            Command.of(
+                    "logdiff salvage " + HostCommands.LOG_DIR,
+                    "-p " + PosixShell.word(name),
+                    "--out " + HostCommands.newFolder("salvaged") + "/" + PosixShell.word(name))
+                .and(subject.action().leavesBrokerStopped() ? List.of("--keep-stopped") : List.of())
+                .and(
+                    needingOthers.contains(name)
+                        ? "--beside ${OTHER_LOG_DIRS:?}"
+                        : HostCommands.BESIDE))
         .toList();
   }
 
@@ -323,12 +318,11 @@ record FileWords(Subject subject) {
             .say(CheckpointEntries.RESET_CLEANER_BY_HAND);
     List<Command> exports =
         subject.action().directories().futuresToExport().stream()
-            .map(
-                copy ->
-                    Command.of(
-                        "logdiff export " + HostCommands.LOG_DIR + "/" + PosixShell.word(copy),
-                        "--skip-open",
-                        "--out \"${BACKUP_DIR:?}\"/" + PosixShell.word(copy + ".jsonl")))
+            .map(copy ->
+                Command.of(
+                    "logdiff export " + HostCommands.LOG_DIR + "/" + PosixShell.word(copy),
+                    "--skip-open",
+                    "--out \"${BACKUP_DIR:?}\"/" + PosixShell.word(copy + ".jsonl")))
             .toList();
     if (!exports.isEmpty()) {
       advice.say(

@@ -158,31 +158,28 @@ public final class KafkaTools {
    */
   private static Command writePartitions(String file, String field, Map<TopicPartition, ?> values) {
     List<String> entries = new ArrayList<>();
-    values.forEach(
-        (partition, value) ->
-            entries.add(
-                PosixShell.quoted(
-                    "%s{\"topic\":\"%s\",\"partition\":%d,\"%s\":%s}"
-                        .formatted(
-                            entries.isEmpty() ? "" : ",",
-                            partition.topic().replaceAll("[\"\\\\]", "\\\\$0"),
-                            partition.partition(),
-                            field,
-                            value.toString().replace(" ", "")))));
+    values.forEach((partition, value) ->
+        entries.add(
+            PosixShell.quoted(
+                "%s{\"topic\":\"%s\",\"partition\":%d,\"%s\":%s}"
+                    .formatted(
+                        entries.isEmpty() ? "" : ",",
+                        partition.topic().replaceAll("[\"\\\\]", "\\\\$0"),
+                        partition.partition(),
+                        field,
+                        value.toString().replace(" ", "")))));
     Map<String, List<String>> byValue = new LinkedHashMap<>();
-    values.forEach(
-        (partition, value) ->
-            byValue
-                .computeIfAbsent(value.toString().replace(" ", ""), any -> new ArrayList<>())
-                .add(partition.toString()));
+    values.forEach((partition, value) ->
+        byValue
+            .computeIfAbsent(value.toString().replace(" ", ""), any -> new ArrayList<>())
+            .add(partition.toString()));
     List<String> fromLists = new ArrayList<>(List.of("\"$({"));
     byValue
         .keySet()
-        .forEach(
-            value ->
-                fromLists.add(
-                    "LIST | sed -E 's/(.*)-(.*)/{\"topic\":\"\\1\",\"partition\":\\2,\"%s\":%s}/';"
-                        .formatted(field, value)));
+        .forEach(value ->
+            fromLists.add(
+                "LIST | sed -E 's/(.*)-(.*)/{\"topic\":\"\\1\",\"partition\":\\2,\"%s\":%s}/';"
+                    .formatted(field, value)));
     fromLists.add("} | paste -sd, -)\"");
     return Command.of("echo", "'{\"version\":1,\"partitions\":['")
         .andListing(entries, List.copyOf(byValue.values()), fromLists)

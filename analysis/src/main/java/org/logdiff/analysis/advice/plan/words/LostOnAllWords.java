@@ -83,10 +83,9 @@ record LostOnAllWords(Subject subject) {
   /** Of the transactions that still have records. */
   private boolean isAnyReplacedBy(Lack marker) {
     return subject.findings().stream()
-        .anyMatch(
-            each ->
-                each.detail().marker().replacedBy() == marker
-                    && !each.detail().marker().isTransactionGone());
+        .anyMatch(each ->
+            each.detail().marker().replacedBy() == marker
+                && !each.detail().marker().isTransactionGone());
   }
 
   Advice startLeadersFirst() {

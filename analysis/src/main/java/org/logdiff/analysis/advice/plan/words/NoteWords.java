@@ -163,13 +163,12 @@ record NoteWords(Subject subject) {
               .say(
                   "Abort nothing before: it may have been committed.",
                   subject.directories().stream()
-                      .map(
-                          name ->
-                              Command.of(
-                                  "logdiff txns",
-                                  Command.DIRS,
-                                  "-p " + PosixShell.word(name),
-                                  "--open"))
+                      .map(name ->
+                          Command.of(
+                              "logdiff txns",
+                              Command.DIRS,
+                              "-p " + PosixShell.word(name),
+                              "--open"))
                       .toList())
               .build();
       case CHECK_DISK ->

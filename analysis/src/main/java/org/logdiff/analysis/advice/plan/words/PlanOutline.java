@@ -113,12 +113,11 @@ public final class PlanOutline {
   private static boolean isPlainRebuild(Plan.Step step) {
     return is(step, ClusterAction.REBUILD_BY_REASSIGNMENT)
         && step.actions().stream()
-            .allMatch(
-                action ->
-                    action.started().isEmpty()
-                        && action.leftStopped().isEmpty()
-                        && !action.preconditions().contains(Precondition.SOURCE_COMPARED)
-                        && new Subject(action).reservation().isEmpty());
+            .allMatch(action ->
+                action.started().isEmpty()
+                    && action.leftStopped().isEmpty()
+                    && !action.preconditions().contains(Precondition.SOURCE_COMPARED)
+                    && new Subject(action).reservation().isEmpty());
   }
 
   private static boolean is(Plan.Step step, ActionType type) {

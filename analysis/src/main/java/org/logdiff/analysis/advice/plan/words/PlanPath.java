@@ -95,12 +95,11 @@ public final class PlanPath {
       }
     }
     return Stream.concat(failures.entrySet().stream(), waysBack.entrySet().stream())
-        .map(
-            each ->
-                new Contingency(
-                    (each.getValue().size() == 1 ? "Step " : "Steps ")
-                        + Words.and(List.copyOf(each.getValue())),
-                    each.getKey()))
+        .map(each ->
+            new Contingency(
+                (each.getValue().size() == 1 ? "Step " : "Steps ")
+                    + Words.and(List.copyOf(each.getValue())),
+                each.getKey()))
         .toList();
   }
 

@@ -215,10 +215,9 @@ public final class PlanWords {
             .toList();
     Map<String, String> used = new TreeMap<>(VARIABLES);
     used.keySet()
-        .removeIf(
-            name ->
-                commands.stream()
-                    .noneMatch(text -> text.contains("$" + name) || text.contains("${" + name)));
+        .removeIf(name ->
+            commands.stream()
+                .noneMatch(text -> text.contains("$" + name) || text.contains("${" + name)));
     return used;
   }
 }

@@ -26,10 +26,9 @@ final class PreconditionWords {
   static List<String> sentences(List<Precondition> preconditions, Subject subject) {
     List<String> clauses =
         preconditions.stream()
-            .filter(
-                each ->
-                    subject.targets().stream()
-                        .allMatch(target -> target.preconditions().contains(each)))
+            .filter(each ->
+                subject.targets().stream()
+                    .allMatch(target -> target.preconditions().contains(each)))
             .map(each -> clause(each, subject))
             .filter(clause -> !clause.contains(",") && !clause.contains(";"))
             .toList();

@@ -162,10 +162,8 @@ public final class QuestionWords {
         command(asksOutages ? "--away BROKERS" : "ANSWER"));
     if (asksElections
         && subject.targets().stream()
-                .map(
-                    each ->
-                        TopicPartition.parse(each.assessment().partition())
-                            .map(TopicPartition::topic))
+                .map(each ->
+                    TopicPartition.parse(each.assessment().partition()).map(TopicPartition::topic))
                 .distinct()
                 .count()
             > 1) {

@@ -331,10 +331,9 @@ record RebuildWords(Subject subject) {
     }
     List<Target> led =
         subject.targets().stream()
-            .filter(
-                each ->
-                    !each.assessment().isCompared()
-                        && placement(each).isLeader(each.replica().broker()))
+            .filter(each ->
+                !each.assessment().isCompared()
+                    && placement(each).isLeader(each.replica().broker()))
             .toList();
     if (!led.isEmpty() && subject.action().isOnRunningBroker()) {
       advice.say(
@@ -592,11 +591,8 @@ record RebuildWords(Subject subject) {
             "The following commands are only for the choice to keep the records of "
                 + keptSide
                 + ". They rebuild "
-                + subject.ofEach(
-                    target ->
-                        target.outdated().isEmpty()
-                            ? "nothing"
-                            : Subject.together(target.outdated()))
+                + subject.ofEach(target ->
+                    target.outdated().isEmpty() ? "nothing" : Subject.together(target.outdated()))
                 + ". Check that the lists have all replicas, that all are running and in the ISR, and that the remaining ones satisfy min.insync.replicas.",
             describe())
         .say(
@@ -704,12 +700,11 @@ record RebuildWords(Subject subject) {
     List<String> names = subject.targets().stream().map(Target::partition).toList();
     if (names.size() <= PartitionLists.FEW) {
       return subject.targets().stream()
-          .map(
-              target ->
-                  ClusterWords.export(target)
-                      .and(
-                          "--latest --skip-open",
-                          "--out " + PosixShell.path(target.partition() + suffix)))
+          .map(target ->
+              ClusterWords.export(target)
+                  .and(
+                      "--latest --skip-open",
+                      "--out " + PosixShell.path(target.partition() + suffix)))
           .toList();
     }
     return List.of(

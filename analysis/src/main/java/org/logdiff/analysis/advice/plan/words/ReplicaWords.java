@@ -50,9 +50,8 @@ public record ReplicaWords(Assessment assessment) {
             assessment.names(ReplicaState.COPY_INCOMPLETE), " may not have been copied whole.")
         + sentence(assessment.names(ReplicaState.AT_RISK), " may not get all that it has missed.")
         + assessment.replicas(ReplicaState.BEHIND).stream()
-            .map(
-                replica ->
-                    " " + replica.name() + " ends earlier, at " + replica.logEndOffset() + ".")
+            .map(replica ->
+                " " + replica.name() + " ends earlier, at " + replica.logEndOffset() + ".")
             .collect(Collectors.joining());
   }
 

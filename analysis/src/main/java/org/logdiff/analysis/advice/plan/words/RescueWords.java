@@ -114,13 +114,12 @@ public final class RescueWords {
         .say(
             replacement
                     .nodesNotGiven()
-                    .map(
-                        nodes ->
-                            (nodes.size() == 1 ? "Broker " : "Brokers ")
-                                + Words.and(nodes.stream().map(String::valueOf).toList())
-                                + " also had "
-                                + name
-                                + ", and may have the lost records.")
+                    .map(nodes ->
+                        (nodes.size() == 1 ? "Broker " : "Brokers ")
+                            + Words.and(nodes.stream().map(String::valueOf).toList())
+                            + " also had "
+                            + name
+                            + ", and may have the lost records.")
                     .orElse("Other brokers may have the lost records.")
                 + " Run salvage again with their log dirs after --beside. It then copies the lost"
                 + " records that they have, and prints the steps for all. Go on with this plan"

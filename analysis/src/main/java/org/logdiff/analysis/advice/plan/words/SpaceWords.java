@@ -303,20 +303,19 @@ final class SpaceWords {
       case SPEED_UP_CLEANER ->
           Relief.throttleFor(subject.targets())
               .map(this::restartWithoutThrottle)
-              .orElseGet(
-                  () ->
-                      new AdviceBuilder(
-                              Title.of(
-                                      "Put "
-                                          + settingNames()
-                                          + " of "
-                                          + broker
-                                          + " back to the default")
-                                  .effects(compacts()))
-                          .say(otherChecks())
-                          .say(
-                              "The change needs no restart. The cleaner then takes a larger share of the disk's throughput.",
-                              alterBroker(Relief.settingsFor(subject.targets()))))
+              .orElseGet(() ->
+                  new AdviceBuilder(
+                          Title.of(
+                                  "Put "
+                                      + settingNames()
+                                      + " of "
+                                      + broker
+                                      + " back to the default")
+                              .effects(compacts()))
+                      .say(otherChecks())
+                      .say(
+                          "The change needs no restart. The cleaner then takes a larger share of the disk's throughput.",
+                          alterBroker(Relief.settingsFor(subject.targets()))))
               .risk(SUPERSEDED_ONLY + " " + WAITS_FOR_CLEANER);
       case RAISE_RECORD_LIMIT ->
           setting(
@@ -424,18 +423,15 @@ final class SpaceWords {
                 .tail(": ", "", "only then can " + bytes() + " be moved away"));
     remarks().forEach(advice::say);
     subject.targets().stream()
-        .map(
-            target ->
-                "--topic "
-                    + PosixShell.word(target.assessment().topic())
-                    + target.relief().settings().entrySet().stream()
-                        .map(setting -> " --config " + setting)
-                        .collect(Collectors.joining()))
+        .map(target ->
+            "--topic "
+                + PosixShell.word(target.assessment().topic())
+                + target.relief().settings().entrySet().stream()
+                    .map(setting -> " --config " + setting)
+                    .collect(Collectors.joining()))
         .distinct()
-        .forEach(
-            options ->
-                advice.say(
-                    "If the change was intended, repeat this command with " + options + "."));
+        .forEach(options ->
+            advice.say("If the change was intended, repeat this command with " + options + "."));
     return advice
         .say(
             "If it was a mistake, go on with the steps below. They end with logdiff start, whose plan keeps the records.")
@@ -481,10 +477,9 @@ final class SpaceWords {
     Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
     subject
         .targets()
-        .forEach(
-            target ->
-                Subject.topicPartition(target)
-                    .forEach(partition -> offsets.put(partition, target.relief().offset())));
+        .forEach(target ->
+            Subject.topicPartition(target)
+                .forEach(partition -> offsets.put(partition, target.relief().offset())));
     return new AdviceBuilder(
             Title.of(
                     "Delete the records of "
@@ -504,14 +499,13 @@ final class SpaceWords {
         .say(
             "To keep a copy, export them first.",
             offsets.entrySet().stream()
-                .map(
-                    each ->
-                        Command.of(
-                            "logdiff export",
-                            HostCommands.LOG_DIRS,
-                            "-p " + PosixShell.word(each.getKey().toString()),
-                            "--offsets .." + (each.getValue() - 1),
-                            "--out " + PosixShell.path(each.getKey() + ".jsonl")))
+                .map(each ->
+                    Command.of(
+                        "logdiff export",
+                        HostCommands.LOG_DIRS,
+                        "-p " + PosixShell.word(each.getKey().toString()),
+                        "--offsets .." + (each.getValue() - 1),
+                        "--out " + PosixShell.path(each.getKey() + ".jsonl")))
                 .toList())
         .say(
             "The brokers delete the segments with their next retention check.",
@@ -527,11 +521,8 @@ final class SpaceWords {
                 Collectors.groupingBy(
                     target -> target.assessment().topic(), TreeMap::new, Collectors.toList()));
     Map<Map<String, String>, List<String>> alike = new LinkedHashMap<>();
-    byTopic.forEach(
-        (topic, targets) ->
-            alike
-                .computeIfAbsent(Relief.settingsFor(targets), none -> new ArrayList<>())
-                .add(topic));
+    byTopic.forEach((topic, targets) ->
+        alike.computeIfAbsent(Relief.settingsFor(targets), none -> new ArrayList<>()).add(topic));
     return new AdviceBuilder(title)
         .say(otherChecks())
         .say(how)
@@ -552,20 +543,17 @@ final class SpaceWords {
         new AdviceBuilder(title).say(subject.checks(Precondition.BROKER_STOPPED)).say(why);
     remarks().forEach(advice::say);
     logDirs()
-        .forEach(
-            (logDir, targets) ->
-                advice
-                    .say(
-                        "This frees %s in the log dir that was read as %s. BROKER_LOG_DIR must be that log dir, and BACKUP_DIR must be on another volume."
-                            .formatted(
-                                Figures.bytes(
-                                    targets.stream()
-                                        .mapToLong(each -> each.relief().bytes())
-                                        .sum()),
-                                logDir),
-                        commands.apply(
-                            targets.stream().flatMap(each -> each.files().stream()).toList()))
-                    .in(logDir));
+        .forEach((logDir, targets) ->
+            advice
+                .say(
+                    "This frees %s in the log dir that was read as %s. BROKER_LOG_DIR must be that log dir, and BACKUP_DIR must be on another volume."
+                        .formatted(
+                            Figures.bytes(
+                                targets.stream().mapToLong(each -> each.relief().bytes()).sum()),
+                            logDir),
+                    commands.apply(
+                        targets.stream().flatMap(each -> each.files().stream()).toList()))
+                .in(logDir));
     return advice;
   }
 

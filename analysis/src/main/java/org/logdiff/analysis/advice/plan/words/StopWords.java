@@ -103,9 +103,8 @@ record StopWords(Stop stop) {
 
   private static String named(List<ClusterIsrs.Isr> partitions) {
     Map<String, SortedSet<Integer>> byTopic = new LinkedHashMap<>();
-    partitions.forEach(
-        each ->
-            byTopic.computeIfAbsent(each.shownTopic(), any -> new TreeSet<>()).add(each.number()));
+    partitions.forEach(each ->
+        byTopic.computeIfAbsent(each.shownTopic(), any -> new TreeSet<>()).add(each.number()));
     List<String> names = new ArrayList<>();
     byTopic.keySet().stream()
         .limit(MOST_TOPICS)

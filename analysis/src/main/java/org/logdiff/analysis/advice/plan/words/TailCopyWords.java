@@ -60,16 +60,15 @@ record TailCopyWords(Subject subject) {
               + recipient.name()
               + ". If Kafka runs there, this plan ends: leave the broker running, and compare with --bootstrap-server. Start no broker during this step.");
     }
-    rowsBySource.forEach(
-        (node, rows) -> {
-          Broker source = SafeElection.broker(node, subject.action().assessments());
-          advice
-              .say(
-                  "On %s, save the batches that %s lacks, from each log dir."
-                      .formatted(source.name(), recipient.name()),
-                  extract(rows))
-              .on(Nodes.of(source));
-        });
+    rowsBySource.forEach((node, rows) -> {
+      Broker source = SafeElection.broker(node, subject.action().assessments());
+      advice
+          .say(
+              "On %s, save the batches that %s lacks, from each log dir."
+                  .formatted(source.name(), recipient.name()),
+              extract(rows))
+          .on(Nodes.of(source));
+    });
     List<String> cleanedBeyondEnd =
         tails.keySet().stream().filter(each -> tails.get(each).mayBeTakenForCleaned()).toList();
     if (!cleanedBeyondEnd.isEmpty()) {
@@ -100,14 +99,13 @@ record TailCopyWords(Subject subject) {
 
   private static List<String> rowsToExtract(String partition, MissingTail tail) {
     return tail.parts().stream()
-        .map(
-            part ->
-                row(
-                    partition,
-                    tail,
-                    part,
-                    part.position() + 1,
-                    part.equals(tail.parts().get(0)) ? tail.offsets().first() : part.baseOffset()))
+        .map(part ->
+            row(
+                partition,
+                tail,
+                part,
+                part.position() + 1,
+                part.equals(tail.parts().get(0)) ? tail.offsets().first() : part.baseOffset()))
         .toList();
   }
 
@@ -145,13 +143,12 @@ record TailCopyWords(Subject subject) {
   private Command append(Map<String, MissingTail> tails) {
     return forEach(
         tails.entrySet().stream()
-            .map(
-                each ->
-                    row(
-                        each.getKey(),
-                        each.getValue(),
-                        each.getValue().kept(),
-                        each.getValue().bytes()))
+            .map(each ->
+                row(
+                    each.getKey(),
+                    each.getValue(),
+                    each.getValue().kept(),
+                    each.getValue().bytes()))
             .toList(),
         "added",
         "set -- \"./$p\"/*.log &&",

@@ -117,10 +117,8 @@ record TransactionWords(Subject subject) {
                 "The evidence shows that it was committed. An ABORT would hide committed records for good.")
             .sayIf(
                 subject.targets().stream()
-                    .anyMatch(
-                        each ->
-                            each.assessment().facts().command().open().size()
-                                > each.offsets().size()),
+                    .anyMatch(each ->
+                        each.assessment().facts().command().open().size() > each.offsets().size()),
                 "Other transactions are open there too. The committed records begin at offset "
                     + firstOffsets()
                     + ".");
@@ -280,10 +278,8 @@ record TransactionWords(Subject subject) {
         .say(
             "Every replica lacks the marker. txns needs the replicas of all brokers, because it first checks with the coordinator's log that the producer has no transaction running.",
             subject.directories().stream()
-                .map(
-                    name ->
-                        Command.of(
-                            "logdiff txns", Command.ALL_BROKERS, "-p " + PosixShell.word(name)))
+                .map(name ->
+                    Command.of("logdiff txns", Command.ALL_BROKERS, "-p " + PosixShell.word(name)))
                 .toList())
         .build();
   }

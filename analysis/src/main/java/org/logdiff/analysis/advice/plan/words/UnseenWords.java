@@ -14,10 +14,9 @@ record UnseenWords(Subject subject) {
   Advice give() {
     List<String> awaitingLeader =
         subject.action().assessments().stream()
-            .filter(
-                each ->
-                    each.isLeaderUnseen()
-                        && each.keyRepair().filter(repair -> repair.rebuilt().isEmpty()).isEmpty())
+            .filter(each ->
+                each.isLeaderUnseen()
+                    && each.keyRepair().filter(repair -> repair.rebuilt().isEmpty()).isEmpty())
             .map(Assessment::partition)
             .toList();
     return new AdviceBuilder(

@@ -48,13 +48,12 @@ record WaitingWords(Subject subject) {
         .sayIf(
             ids.size() > 1,
             "The producer ids are "
-                + subject.ofEach(
-                    each ->
-                        Words.and(
-                            each.startOffsetsByProducer().keySet().stream()
-                                .sorted()
-                                .map(String::valueOf)
-                                .toList()))
+                + subject.ofEach(each ->
+                    Words.and(
+                        each.startOffsetsByProducer().keySet().stream()
+                            .sorted()
+                            .map(String::valueOf)
+                            .toList()))
                 + ".")
         .say(
             "The producer's transaction gets the same marker in all its partitions. A COMMIT exposes these records even if they were aborted, and an ABORT hides the older open records in the partitions that the other steps name. Kill the producer only if none of those records were committed. Otherwise let it commit its current transaction, and run logdiff txns again before it begins another.")

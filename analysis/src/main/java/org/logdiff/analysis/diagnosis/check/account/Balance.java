@@ -65,12 +65,11 @@ public record Balance(
   private static OffsetRanges ofLog(List<Entry> entries) {
     return OffsetRanges.of(
         entries.stream()
-            .filter(
-                entry ->
-                    switch (entry.location()) {
-                      case STRAY_DIRECTORY, DELETE_DIRECTORY, FUTURE_DIRECTORY -> false;
-                      default -> entry.reason() != Reason.SUPERSEDED;
-                    })
+            .filter(entry ->
+                switch (entry.location()) {
+                  case STRAY_DIRECTORY, DELETE_DIRECTORY, FUTURE_DIRECTORY -> false;
+                  default -> entry.reason() != Reason.SUPERSEDED;
+                })
             .map(Entry::offsets)
             .toList());
   }
@@ -78,9 +77,8 @@ public record Balance(
   /** The absent offsets, without the gaps that compaction has left or may have left. */
   public List<Entry> dropouts() {
     return absent.stream()
-        .filter(
-            entry ->
-                entry.reason() != Reason.COMPACTED && entry.reason() != Reason.PERHAPS_COMPACTED)
+        .filter(entry ->
+            entry.reason() != Reason.COMPACTED && entry.reason() != Reason.PERHAPS_COMPACTED)
         .toList();
   }
 

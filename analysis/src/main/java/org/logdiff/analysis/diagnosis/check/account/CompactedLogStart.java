@@ -41,11 +41,10 @@ public final class CompactedLogStart {
   private static boolean wasOnlyCompacted(
       Replica replica, TopicConfiguration topic, boolean needsProof) {
     return topic.history(ConfigKey.CLEANUP_POLICY, replica.nodeId()).stream()
-        .allMatch(
-            policy ->
-                policy.value().asPolicies().contains("compact")
-                    && !policy.value().asPolicies().contains("delete")
-                    && (!needsProof || (policy.value().isKnown() && topic.isKnownSinceCreation())));
+        .allMatch(policy ->
+            policy.value().asPolicies().contains("compact")
+                && !policy.value().asPolicies().contains("delete")
+                && (!needsProof || (policy.value().isKnown() && topic.isKnownSinceCreation())));
   }
 
   /**

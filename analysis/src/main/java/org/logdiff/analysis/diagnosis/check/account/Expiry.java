@@ -102,10 +102,9 @@ final class Expiry implements RetentionRule.Segments {
     }
     if (expired >= count) {
       return signOfUnseenChange(now)
-          .map(
-              sign ->
-                  new Judgement(
-                      Reason.RETENTION_LOWERED, "they expire under " + limits(now) + ", " + sign))
+          .map(sign ->
+              new Judgement(
+                  Reason.RETENTION_LOWERED, "they expire under " + limits(now) + ", " + sign))
           .orElse(new Judgement(Reason.EXPIRED, "they have expired under " + limits(now)));
     }
     if (movedStartOffset >= endOffset(count - 1)) {
@@ -202,12 +201,11 @@ final class Expiry implements RetentionRule.Segments {
             keys.stream(),
             Stream.of(ConfigKey.CLEANUP_POLICY).filter(key -> !config.value(key).isKnown()))
         .distinct()
-        .map(
-            key ->
-                key.kafkaName()
-                    + "="
-                    + config.value(key).text()
-                    + (config.value(key).isKnown() ? "" : " (assumed)"))
+        .map(key ->
+            key.kafkaName()
+                + "="
+                + config.value(key).text()
+                + (config.value(key).isKnown() ? "" : " (assumed)"))
         .collect(Collectors.joining(" and "));
   }
 

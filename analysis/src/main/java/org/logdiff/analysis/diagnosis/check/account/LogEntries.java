@@ -74,14 +74,13 @@ final class LogEntries {
     long storedEnd = log.addTail(foreign.leaders());
     foreign
         .of(evidence.partition(), replica)
-        .ifPresent(
-            suspicion ->
-                log.add(
-                    suspicion.offsets().first(),
-                    suspicion.offsets().last() + 1,
-                    Location.NOWHERE,
-                    Reason.PERHAPS_OTHER_PARTITION,
-                    suspicion.why()));
+        .ifPresent(suspicion ->
+            log.add(
+                suspicion.offsets().first(),
+                suspicion.offsets().last() + 1,
+                Location.NOWHERE,
+                Reason.PERHAPS_OTHER_PARTITION,
+                suspicion.why()));
     return new PartitionAccount(
         evidence.partition(),
         log.entries,
@@ -253,14 +252,13 @@ final class LogEntries {
               : expiryOfHead(other)
                   .filter(found -> found.reason() != Reason.EXPIRED)
                   .map(found -> areEpochsTrimmed ? found : withoutTrace);
-      judgement.ifPresent(
-          found ->
-              add(
-                  other.logStartOffset(),
-                  Math.min(firstOffset(), other.logEndOffset()),
-                  Location.OTHER_REPLICA,
-                  found.reason(),
-                  other.name() + " has them, and " + found.why()));
+      judgement.ifPresent(found ->
+          add(
+              other.logStartOffset(),
+              Math.min(firstOffset(), other.logEndOffset()),
+              Location.OTHER_REPLICA,
+              found.reason(),
+              other.name() + " has them, and " + found.why()));
     }
     if (isUnexplained && !areEpochsTrimmed && longest.isEmpty() && listing.isPresent()) {
       addMissing(
@@ -333,9 +331,8 @@ final class LogEntries {
               List.of(new OffsetRange(replica.logStartOffset(), replica.logEndOffset() - 1)))
           .without(OffsetRanges.of(lacking))
           .toList()
-          .forEach(
-              live ->
-                  add(live.first(), live.last() + 1, Location.LIVE_SEGMENTS, Reason.IN_LOG, ""));
+          .forEach(live ->
+              add(live.first(), live.last() + 1, Location.LIVE_SEGMENTS, Reason.IN_LOG, ""));
     }
     List<StoredSegment> truncated = takeDeleted(replica.logEndOffset(), Long.MAX_VALUE);
     addDeleted(

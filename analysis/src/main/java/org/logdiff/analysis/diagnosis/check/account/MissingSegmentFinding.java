@@ -31,19 +31,15 @@ public final class MissingSegmentFinding {
     Map<List<OffsetRange>, List<Finding>> byOffsets = new LinkedHashMap<>();
     findings.stream()
         .filter(each -> each.kind() == FindingKind.MISSING_SEGMENT)
-        .forEach(
-            each ->
-                byOffsets
-                    .computeIfAbsent(each.candidateOffsets(), any -> new ArrayList<>())
-                    .add(each));
+        .forEach(each ->
+            byOffsets.computeIfAbsent(each.candidateOffsets(), any -> new ArrayList<>()).add(each));
 
-    byOffsets.forEach(
-        (offsets, ofEach) -> {
-          if (ofEach.stream().map(Finding::replica).distinct().count() == replicas) {
-            findings.removeAll(ofEach);
-            findings.add(onAll(partition, topicId, offsets.get(0), ofEach));
-          }
-        });
+    byOffsets.forEach((offsets, ofEach) -> {
+      if (ofEach.stream().map(Finding::replica).distinct().count() == replicas) {
+        findings.removeAll(ofEach);
+        findings.add(onAll(partition, topicId, offsets.get(0), ofEach));
+      }
+    });
   }
 
   private static Finding onAll(

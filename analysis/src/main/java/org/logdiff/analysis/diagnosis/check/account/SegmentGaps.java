@@ -143,10 +143,9 @@ final class SegmentGaps {
         && events.get(events.size() - 1).kind() != BrokerEvent.Kind.UNFENCED
         && events.stream()
             .filter(event -> event.timestampMs() >= leaving.timestampMs())
-            .allMatch(
-                event ->
-                    event.kind() == BrokerEvent.Kind.CONTROLLED_SHUTDOWN
-                        || event.kind() == BrokerEvent.Kind.FENCED)
+            .allMatch(event ->
+                event.kind() == BrokerEvent.Kind.CONTROLLED_SHUTDOWN
+                    || event.kind() == BrokerEvent.Kind.FENCED)
         && events.stream().anyMatch(event -> event.timestampMs() == leaving.timestampMs());
   }
 

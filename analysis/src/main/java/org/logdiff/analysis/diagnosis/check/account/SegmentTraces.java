@@ -150,10 +150,9 @@ public final class SegmentTraces {
         .filter(segment -> segment.log().path().equals(log))
         .flatMap(segment -> segment.extent().missingSegment().stream().boxed())
         .findFirst()
-        .map(
-            base ->
-                new OffsetRange(
-                    base, replica.segments().get(replica.segmentOf(base) + 1).baseOffset() - 1))
+        .map(base ->
+            new OffsetRange(
+                base, replica.segments().get(replica.segmentOf(base) + 1).baseOffset() - 1))
         .map(offsets -> Trace.INDEXES.in(replica, offsets));
   }
 
@@ -270,10 +269,9 @@ public final class SegmentTraces {
             .collect(Collectors.toSet());
     return after.stream().anyMatch(producer -> offsets.contains(producer.lastOffset()))
         || producersAt(replica, offsets.first()).stream()
-            .anyMatch(
-                producer ->
-                    producer.hasOpenTransaction()
-                        && withoutTransaction.contains(producer.producerId()));
+            .anyMatch(producer ->
+                producer.hasOpenTransaction()
+                    && withoutTransaction.contains(producer.producerId()));
   }
 
   /**
@@ -297,11 +295,10 @@ public final class SegmentTraces {
         return after.stream()
             .filter(producer -> open.containsKey(producer.producerId()))
             .filter(producer -> producer.epoch() > open.get(producer.producerId()).producerEpoch())
-            .anyMatch(
-                producer ->
-                    !producer.hasOpenTransaction()
-                        || producer.currentTxnFirstOffset()
-                            > open.get(producer.producerId()).lastOffset());
+            .anyMatch(producer ->
+                !producer.hasOpenTransaction()
+                    || producer.currentTxnFirstOffset()
+                        > open.get(producer.producerId()).lastOffset());
       }
     }
     return false;

@@ -78,10 +78,9 @@ public final class ComparedIndexCheck {
     List<Finding> all = new ArrayList<>();
     boolean isAnyCopied =
         replicas.stream()
-            .anyMatch(
-                each ->
-                    each.fetched().isPresent()
-                        || each.inventory().has(EvidenceKind.TRANSACTION_INDEXES));
+            .anyMatch(each ->
+                each.fetched().isPresent()
+                    || each.inventory().has(EvidenceKind.TRANSACTION_INDEXES));
     for (int r = 0; r < replicas.size(); r++) {
       Replica replica = replicas.get(r);
       gapIn(r, replica).ifPresent(notes::add);
@@ -120,17 +119,14 @@ public final class ComparedIndexCheck {
     return replica.fetched().isEmpty()
         && notes.stream()
             .filter(note -> replica.name().equals(note.replica()) && !note.leavesVerdictOpen())
-            .anyMatch(
-                note ->
-                    LogFileName.parse(note.what()).kind() == LogFileName.Kind.TRANSACTION_INDEX);
+            .anyMatch(note ->
+                LogFileName.parse(note.what()).kind() == LogFileName.Kind.TRANSACTION_INDEX);
   }
 
   private static boolean wasChanging(Replica replica, List<NotExamined> notes) {
     return notes.stream()
-        .anyMatch(
-            note ->
-                note.has(NotExamined.Cause.CHANGING_SEGMENTS)
-                    && replica.name().equals(note.replica()));
+        .anyMatch(note ->
+            note.has(NotExamined.Cause.CHANGING_SEGMENTS) && replica.name().equals(note.replica()));
   }
 
   /** What the evidence does not show of an index that matters. The first screen has these notes. */

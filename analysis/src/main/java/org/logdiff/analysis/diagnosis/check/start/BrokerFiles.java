@@ -34,16 +34,14 @@ final class BrokerFiles {
     this.view = view;
     this.version = version;
     entries.stream()
-        .filter(
-            entry ->
-                !entry.isDirectory() && !entry.isBrokenLink() && !entry.name().endsWith(".deleted"))
+        .filter(entry ->
+            !entry.isDirectory() && !entry.isBrokenLink() && !entry.name().endsWith(".deleted"))
         .forEach(entry -> files.put(entry.name(), entry));
     long lowestCleaned = offsets(".cleaned").stream().findFirst().orElse(Long.MAX_VALUE);
     files
         .keySet()
-        .removeIf(
-            name ->
-                name.endsWith(SWAP) && offset(name).filter(at -> at >= lowestCleaned).isPresent());
+        .removeIf(name ->
+            name.endsWith(SWAP) && offset(name).filter(at -> at >= lowestCleaned).isPresent());
     for (String ending : List.of(SWAP, ".index", ".timeindex", ".txnindex", ".snapshot")) {
       offsets(ending);
     }
@@ -59,12 +57,9 @@ final class BrokerFiles {
     long replacedEnd = end;
     files
         .keySet()
-        .removeIf(
-            name ->
-                !name.endsWith(SWAP)
-                    && offset(name)
-                        .filter(at -> at < replacedEnd && at >= swaps.first())
-                        .isPresent());
+        .removeIf(name ->
+            !name.endsWith(SWAP)
+                && offset(name).filter(at -> at < replacedEnd && at >= swaps.first()).isPresent());
     for (String name : List.copyOf(files.keySet())) {
       if (name.endsWith(SWAP)) {
         files.put(name.substring(0, name.length() - SWAP.length()), files.remove(name));
@@ -86,12 +81,11 @@ final class BrokerFiles {
       if (name.endsWith(ending)) {
         offsets.add(
             offset(name)
-                .orElseThrow(
-                    () ->
-                        new LoadFailure(
-                            Hazard.Cause.FOREIGN_NAME,
-                            files.get(name).path(),
-                            "its name ends in " + ending + " but is not an offset")));
+                .orElseThrow(() ->
+                    new LoadFailure(
+                        Hazard.Cause.FOREIGN_NAME,
+                        files.get(name).path(),
+                        "its name ends in " + ending + " but is not an offset")));
       }
     }
     return offsets;

@@ -52,10 +52,9 @@ final class BrokerSnapshots {
     long latest = snapshots.isEmpty() ? -1 : snapshots.lastKey();
     snapshots
         .keySet()
-        .removeIf(
-            offset ->
-                !segments.containsKey(offset)
-                    && (offset < latest || segments.higherKey(offset) != null));
+        .removeIf(offset ->
+            !segments.containsKey(offset)
+                && (offset < latest || segments.higherKey(offset) != null));
     if (!wasClean || !snapshots.isEmpty()) {
       rebuild(logStart, logEnd);
     }

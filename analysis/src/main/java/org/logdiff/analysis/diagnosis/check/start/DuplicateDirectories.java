@@ -40,11 +40,9 @@ public record DuplicateDirectories(List<PartitionCopy> copies, boolean areOfSeve
 
   /** Adds the facts on which the plan depends. */
   public FindingDetail addedTo(FindingDetail detail) {
-    return detail.with(
-        it -> {
-          it.files.areOfSeveralNodes = areOfSeveralNodes;
-          it.files.wasFirstUsedLast =
-              !areOfSeveralNodes && PartitionCopy.usedLast(copies).isPresent();
-        });
+    return detail.with(it -> {
+      it.files.areOfSeveralNodes = areOfSeveralNodes;
+      it.files.wasFirstUsedLast = !areOfSeveralNodes && PartitionCopy.usedLast(copies).isPresent();
+    });
   }
 }

@@ -115,11 +115,10 @@ public final class LogAccounting {
           each.invariant() == Invariant.SEGMENT_ORDER ? view.describe(each.doubted()) : null;
       if (file != null && file.sizeBytes() == 0) {
         // The offsets that seem to be lost are in the segment before.
-        hazards.removeIf(
-            hazard ->
-                hazard.cause() == Hazard.Cause.NOT_LOADED
-                    || hazard.cause() == Hazard.Cause.MISSING_END
-                    || hazard.cause() == Hazard.Cause.MISSING_SEGMENTS);
+        hazards.removeIf(hazard ->
+            hazard.cause() == Hazard.Cause.NOT_LOADED
+                || hazard.cause() == Hazard.Cause.MISSING_END
+                || hazard.cause() == Hazard.Cause.MISSING_SEGMENTS);
         hazards.add(each.hazard(Hazard.Cause.EMPTY_SEGMENT_HIDES_RECORDS));
       } else if (log.hazards().stream().noneMatch(Hazard::leavesLogEndInDoubt)) {
         hazards.add(each.hazard());
@@ -218,13 +217,12 @@ public final class LogAccounting {
     }
     boolean isReported =
         log.hazards().stream()
-            .anyMatch(
-                hazard ->
-                    hazard.leavesLogEndInDoubt()
-                        && (entry.reason() == Reason.END_MISSING
-                            || entry.reason() == Reason.END_UNKNOWN
-                            || hazard.offsets() == null
-                            || hazard.offsets().contains(entry.offsets().first())));
+            .anyMatch(hazard ->
+                hazard.leavesLogEndInDoubt()
+                    && (entry.reason() == Reason.END_MISSING
+                        || entry.reason() == Reason.END_UNKNOWN
+                        || hazard.offsets() == null
+                        || hazard.offsets().contains(entry.offsets().first())));
     if (isReported) {
       return Optional.empty();
     }

@@ -182,19 +182,18 @@ public final class LogDirStart {
   public Optional<NotExamined> remark(String broker) {
     return SlimCopies.of(listing.view())
         .holding(path())
-        .map(
-            copy -> {
-              boolean isWhole = !isPartial() && partitions().size() == listing.partitions().size();
-              return new NotExamined(
-                  broker,
-                  "its start",
-                  "taken from the simulation that logdiff collect ran on the broker; --at and --config change nothing here"
-                      + (isWhole
-                          ? ""
-                          : ". Not all partitions were simulated: run logdiff start on the broker"),
-                  !isWhole,
-                  isWhole);
-            });
+        .map(copy -> {
+          boolean isWhole = !isPartial() && partitions().size() == listing.partitions().size();
+          return new NotExamined(
+              broker,
+              "its start",
+              "taken from the simulation that logdiff collect ran on the broker; --at and --config change nothing here"
+                  + (isWhole
+                      ? ""
+                      : ". Not all partitions were simulated: run logdiff start on the broker"),
+              !isWhole,
+              isWhole);
+        });
   }
 
   public boolean wasClean() {
@@ -263,27 +262,22 @@ public final class LogDirStart {
         .filter(
             damage -> damage.kind() != DamageKind.FIELD || !damage.field().equals("directory.id"))
         .limit(1)
-        .forEach(
-            damage ->
-                hazards.add(new Hazard(Hazard.Cause.META_PROPERTIES, file, damage.toString())));
+        .forEach(damage ->
+            hazards.add(new Hazard(Hazard.Cause.META_PROPERTIES, file, damage.toString())));
     if (listing.hasMetaProperties() && listing.metaProperties().damages().isEmpty()) {
       meta.filter(own -> own.nodeId().isEmpty())
-          .ifPresent(
-              own ->
-                  hazards.add(
-                      new Hazard(
-                          Hazard.Cause.META_PROPERTIES,
-                          file,
-                          "it has no node id, and only a ZooKeeper-mode broker adds one")));
+          .ifPresent(own ->
+              hazards.add(
+                  new Hazard(
+                      Hazard.Cause.META_PROPERTIES,
+                      file,
+                      "it has no node id, and only a ZooKeeper-mode broker adds one")));
       meta.flatMap(MetaProperties::directoryId)
           .filter(id -> id.mostSignificantBits() == 0 && id.leastSignificantBits() < RESERVED_IDS)
-          .ifPresent(
-              id ->
-                  hazards.add(
-                      new Hazard(
-                          Hazard.Cause.META_PROPERTIES,
-                          file,
-                          "its directory.id is a reserved one")));
+          .ifPresent(id ->
+              hazards.add(
+                  new Hazard(
+                      Hazard.Cause.META_PROPERTIES, file, "its directory.id is a reserved one")));
     }
   }
 

@@ -98,15 +98,14 @@ final class LogLoading {
   List<LoadedLog.LoadedSegment> segments(int expired) {
     Set<BrokerSegment> old = Set.copyOf(kept().subList(0, expired));
     return found.stream()
-        .map(
-            segment ->
-                new LoadedLog.LoadedSegment(
-                    segment.baseOffset,
-                    fate(segment),
-                    fate(segment) == LoadedLog.Fate.DELETED ? 0 : segment.sizeBytes(),
-                    segment.isRecovered(),
-                    segment.recoveredBatches(),
-                    old.contains(segment)))
+        .map(segment ->
+            new LoadedLog.LoadedSegment(
+                segment.baseOffset,
+                fate(segment),
+                fate(segment) == LoadedLog.Fate.DELETED ? 0 : segment.sizeBytes(),
+                segment.isRecovered(),
+                segment.recoveredBatches(),
+                old.contains(segment)))
         .toList();
   }
 

@@ -231,13 +231,9 @@ public record PartitionStart(
                   log.kept().get(log.kept().size() - 1).log.path(),
                   "it ends in damage, from offset " + log.logEndOffset() + " on"));
         }
-        hazards.replaceAll(
-            hazard ->
-                new Hazard(
-                    Hazard.Cause.METADATA_TRUNCATED,
-                    hazard.path(),
-                    hazard.offsets(),
-                    hazard.seen()));
+        hazards.replaceAll(hazard ->
+            new Hazard(
+                Hazard.Cause.METADATA_TRUNCATED, hazard.path(), hazard.offsets(), hazard.seen()));
         // On ZooKeeper it is left from a migration, and nothing opens it as a raft log.
         if (!metadata.isOnZooKeeper(meta)) {
           raft = new RaftStart(view, directory, log, hazards).replay(nodeId(), topicId);
@@ -252,11 +248,10 @@ public record PartitionStart(
         boolean isPolicyAssumed =
             config.value(ConfigKey.CLEANUP_POLICY).certainty()
                 == ConfigValue.Certainty.UNLESS_TOPIC_SETS_IT;
-        hazards.removeIf(
-            hazard ->
-                isPolicyAssumed
-                    && hazard.cause() == Hazard.Cause.EARLY_RETENTION
-                    && hazard.offsets().last() + 1 == log.logEndOffset());
+        hazards.removeIf(hazard ->
+            isPolicyAssumed
+                && hazard.cause() == Hazard.Cause.EARLY_RETENTION
+                && hazard.offsets().last() + 1 == log.logEndOffset());
       } else if (use == LoadedLog.Use.RENAMED_TO_STRAY
           && log.logEndOffset() > log.logStartOffset()) {
         strayByMistake(

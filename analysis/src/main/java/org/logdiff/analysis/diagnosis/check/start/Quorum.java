@@ -54,19 +54,16 @@ public final class Quorum {
   /** What ends one node when it joins. */
   public Optional<Hazard> hazardOf(String name) {
     return leader()
-        .flatMap(
-            leader ->
-                nodes.stream()
-                    .filter(node -> node.name().equals(name) && !node.isOfClusterOf(leader))
-                    .findFirst()
-                    .map(
-                        node ->
-                            new Hazard(
-                                Hazard.Cause.OTHER_CLUSTER_ID,
-                                node.metaProperties(),
-                                "it says cluster.id=%s, and that of the voter %s says %s"
-                                    .formatted(
-                                        node.clusterId(), leader.name(), leader.clusterId()))));
+        .flatMap(leader ->
+            nodes.stream()
+                .filter(node -> node.name().equals(name) && !node.isOfClusterOf(leader))
+                .findFirst()
+                .map(node ->
+                    new Hazard(
+                        Hazard.Cause.OTHER_CLUSTER_ID,
+                        node.metaProperties(),
+                        "it says cluster.id=%s, and that of the voter %s says %s"
+                            .formatted(node.clusterId(), leader.name(), leader.clusterId()))));
   }
 
   /**
@@ -80,16 +77,15 @@ public final class Quorum {
             .filter(node -> node.name().equals(name) && node.isOfClusterOf(best))
             .filter(node -> !node.isIn(best.log().voters()))
             .findFirst()
-            .map(
-                node -> {
-                  String former = best.log().voters().get(node.id());
-                  return new Hazard(
-                          Hazard.Cause.VOTER_DISK_REPLACED,
-                          node.metaProperties(),
-                          "the quorum knows voter %d with directory.id=%s, but this node has a new id"
-                              .formatted(node.id(), former))
-                      .withSettings("directory.id=" + former);
-                });
+            .map(node -> {
+              String former = best.log().voters().get(node.id());
+              return new Hazard(
+                      Hazard.Cause.VOTER_DISK_REPLACED,
+                      node.metaProperties(),
+                      "the quorum knows voter %d with directory.id=%s, but this node has a new id"
+                          .formatted(node.id(), former))
+                  .withSettings("directory.id=" + former);
+            });
   }
 
   /** The latest metadata log that was given. */
@@ -112,11 +108,10 @@ public final class Quorum {
 
   public boolean endsOnJoining(String name) {
     return nodes.stream()
-        .anyMatch(
-            node ->
-                node.name().equals(name)
-                    && hazard().isPresent()
-                    && joining(node) == MetadataCopy.Joining.FAILS);
+        .anyMatch(node ->
+            node.name().equals(name)
+                && hazard().isPresent()
+                && joining(node) == MetadataCopy.Joining.FAILS);
   }
 
   /** The log dir whose metadata the cluster will go by; empty if what is given does not tell. */
@@ -149,46 +144,43 @@ public final class Quorum {
     List<NotExamined> doubts = new ArrayList<>();
     wrongLeader()
         .filter(leader -> !isCertain(leader))
-        .ifPresent(
-            leader ->
-                doubts.add(
-                    new NotExamined(
-                        leader.name(),
-                        "whether its metadata log is complete",
-                        "it can be elected, and lacks changes that %s has (%s). That is harmless only if it was copied earlier while the cluster ran: copy both again, this one last"
-                            .formatted(best.name(), extent(best)),
-                        true)));
+        .ifPresent(leader ->
+            doubts.add(
+                new NotExamined(
+                    leader.name(),
+                    "whether its metadata log is complete",
+                    "it can be elected, and lacks changes that %s has (%s). That is harmless only if it was copied earlier while the cluster ran: copy both again, this one last"
+                        .formatted(best.name(), extent(best)),
+                    true)));
     for (QuorumNode node : nodes) {
       leader()
           .filter(leader -> hazard().isEmpty() && leader.log().beginsOtherwiseThan(node.log()))
-          .ifPresent(
-              leader ->
-                  doubts.add(
-                      new NotExamined(
-                          node.name(),
-                          "what it does with its metadata log",
-                          "its first records differ from those of voter "
-                              + leader.name()
-                              + ", which Kafka does not notice: one of them was reformatted. Keep copies of both",
-                          true)));
+          .ifPresent(leader ->
+              doubts.add(
+                  new NotExamined(
+                      node.name(),
+                      "what it does with its metadata log",
+                      "its first records differ from those of voter "
+                          + leader.name()
+                          + ", which Kafka does not notice: one of them was reformatted. Keep copies of both",
+                      true)));
     }
     return doubts;
   }
 
   public List<MetadataCopy> copies() {
     return nodes.stream()
-        .map(
-            node ->
-                new MetadataCopy(
-                    node.name(),
-                    node.id(),
-                    view(node).isEmpty() ? null : node.isIn(view(node)),
-                    node.log().lastEpoch(),
-                    node.log().startOffset(),
-                    node.log().endOffset(),
-                    best != null && !isBegunAnew(node) && LATEST_LAST.compare(node, best) == 0,
-                    canBeElected(node),
-                    joining(node)))
+        .map(node ->
+            new MetadataCopy(
+                node.name(),
+                node.id(),
+                view(node).isEmpty() ? null : node.isIn(view(node)),
+                node.log().lastEpoch(),
+                node.log().startOffset(),
+                node.log().endOffset(),
+                best != null && !isBegunAnew(node) && LATEST_LAST.compare(node, best) == 0,
+                canBeElected(node),
+                joining(node)))
         .toList();
   }
 
@@ -284,11 +276,10 @@ public final class Quorum {
 
   private List<QuorumNode> votesFor(QuorumNode candidate) {
     return nodes.stream()
-        .filter(
-            node ->
-                node.isIn(view(candidate))
-                    && node.isOfClusterOf(candidate)
-                    && !node.log().isLaterThan(candidate.log()))
+        .filter(node ->
+            node.isIn(view(candidate))
+                && node.isOfClusterOf(candidate)
+                && !node.log().isLaterThan(candidate.log()))
         .toList();
   }
 
@@ -349,15 +340,14 @@ public final class Quorum {
                     ? ": no voter has a metadata log that names the voters"
                     : ": the directory.id in meta.properties differs from the one in the VotersRecord"),
             unfit.stream()
-                .map(
-                    node ->
-                        "%s has directory.id=%s; in the metadata log of %s, voter %d has %s"
-                            .formatted(
-                                node.name(),
-                                node.directoryId(),
-                                best.name(),
-                                node.id(),
-                                voters.get(node.id())))
+                .map(node ->
+                    "%s has directory.id=%s; in the metadata log of %s, voter %d has %s"
+                        .formatted(
+                            node.name(),
+                            node.directoryId(),
+                            best.name(),
+                            node.id(),
+                            voters.get(node.id())))
                 .toList(),
             restore(unfit, unfit.stream().anyMatch(this::isEmptied))));
   }

@@ -26,16 +26,15 @@ public record QuorumNode(
   public static Optional<QuorumNode> of(
       String name, Optional<MetaProperties> meta, Path logDir, boolean wasClean, RaftLog log) {
     return meta.filter(own -> own.nodeId().isPresent() && own.clusterId().isPresent())
-        .map(
-            own ->
-                new QuorumNode(
-                    name,
-                    own.nodeId().getAsInt(),
-                    own.clusterId().get(),
-                    own.directoryId().map(KafkaUuid::toString).orElse(""),
-                    logDir,
-                    wasClean,
-                    log));
+        .map(own ->
+            new QuorumNode(
+                name,
+                own.nodeId().getAsInt(),
+                own.clusterId().get(),
+                own.directoryId().map(KafkaUuid::toString).orElse(""),
+                logDir,
+                wasClean,
+                log));
   }
 
   Path metadata() {

@@ -74,23 +74,21 @@ public record ReplicaStarts(
           StartFindings.ofKnownFormats(log.map(LoadedLog::hazards).orElse(List.of()), notExamined));
       log.map(LoadedLog::raft)
           .map(raft -> raft.orStaticVoters(given.quorumVoters()))
-          .flatMap(
-              raft ->
-                  QuorumNode.of(
-                      replica.name(),
-                      logDir.meta(),
-                      logDir.path(),
-                      logDir.stoppedCleanly().orElse(false),
-                      raft))
+          .flatMap(raft ->
+              QuorumNode.of(
+                  replica.name(),
+                  logDir.meta(),
+                  logDir.path(),
+                  logDir.stoppedCleanly().orElse(false),
+                  raft))
           .ifPresent(nodes::add);
     }
     Predicate<Hazard> isOfCopy =
         hazard ->
             OF_COPIES.contains(hazard.cause())
                 && hazards.stream()
-                    .allMatch(
-                        ofReplica ->
-                            ofReplica.stream().anyMatch(other -> other.cause() == hazard.cause()));
+                    .allMatch(ofReplica ->
+                        ofReplica.stream().anyMatch(other -> other.cause() == hazard.cause()));
     // Records of two histories differ, and the raft layer has no unclean election to blame.
     Quorum quorum = new Quorum(nodes);
     List<Finding> findings = StartFindings.of(view, quorum).map(List::of).orElse(compared);
@@ -108,13 +106,12 @@ public record ReplicaStarts(
     }
     hazards.get(0).stream()
         .filter(isOfCopy)
-        .map(
-            hazard ->
-                new NotExamined(
-                    null,
-                    Shown.fileName(hazard.path()),
-                    "missing or unusable on all replicas, so probably it was not copied; if the brokers lack it too, run logdiff start before you start them",
-                    false))
+        .map(hazard ->
+            new NotExamined(
+                null,
+                Shown.fileName(hazard.path()),
+                "missing or unusable on all replicas, so probably it was not copied; if the brokers lack it too, run logdiff start before you start them",
+                false))
         .forEach(notes::add);
     return new Found(findings, notes, quorum.copies());
   }

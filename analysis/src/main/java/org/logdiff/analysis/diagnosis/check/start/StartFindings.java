@@ -47,13 +47,12 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
   public static Optional<Finding> of(EvidenceView view, Quorum quorum) {
     return quorum
         .hazard()
-        .flatMap(
-            hazard ->
-                new StartFindings(
-                        quorum.culprit().name(),
-                        Optional.of(quorum.culprit().id()),
-                        PartitionStart.METADATA.toString())
-                    .of(view, hazard));
+        .flatMap(hazard ->
+            new StartFindings(
+                    quorum.culprit().name(),
+                    Optional.of(quorum.culprit().id()),
+                    PartitionStart.METADATA.toString())
+                .of(view, hazard));
   }
 
   /** Null for what is not replayed. */
@@ -154,23 +153,19 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
     for (Hazard hazard : hazards) {
       of(view, hazard)
           .filter(finding -> !TOLD_ANYWAY.contains(hazard.cause()))
-          .ifPresent(
-              finding -> {
-                all.removeIf(
-                    other -> other.kind() == FindingKind.TORN_TAIL && isAbout(other, hazard));
-                all.removeIf(
-                    other ->
-                        other.kind() == FindingKind.LEFTOVER_FILES
-                            && (isAbout(other, hazard) || isListedIn(hazard, other)));
-                all.replaceAll(
-                    other ->
-                        isAbout(other, hazard) && !other.mayBeOfIncompleteCopy()
-                            ? other
-                                .withEffects(withStart(other, finding))
-                                .withDetail(other.detail().with(hazard))
-                            : other);
-                all.add(finding);
-              });
+          .ifPresent(finding -> {
+            all.removeIf(other -> other.kind() == FindingKind.TORN_TAIL && isAbout(other, hazard));
+            all.removeIf(other ->
+                other.kind() == FindingKind.LEFTOVER_FILES
+                    && (isAbout(other, hazard) || isListedIn(hazard, other)));
+            all.replaceAll(other ->
+                isAbout(other, hazard) && !other.mayBeOfIncompleteCopy()
+                    ? other
+                        .withEffects(withStart(other, finding))
+                        .withDetail(other.detail().with(hazard))
+                    : other);
+            all.add(finding);
+          });
     }
     return all;
   }
@@ -206,9 +201,8 @@ public record StartFindings(String broker, Optional<Integer> nodeId, String part
    */
   public static List<Hazard> ofKnownFormats(List<Hazard> hazards, List<NotExamined> notes) {
     return hazards.stream()
-        .filter(
-            hazard ->
-                notes.stream().noneMatch(note -> SmallFiles.isLaterVersion(note, hazard.path())))
+        .filter(hazard ->
+            notes.stream().noneMatch(note -> SmallFiles.isLaterVersion(note, hazard.path())))
         .toList();
   }
 }

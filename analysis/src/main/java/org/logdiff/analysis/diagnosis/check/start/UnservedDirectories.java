@@ -100,32 +100,28 @@ public final class UnservedDirectories {
 
   public List<Hazard> hazards(Path logDir) {
     List<Hazard> hazards = new ArrayList<>();
-    found.forEach(
-        (cause, all) -> {
-          SortedSet<String> topics = new TreeSet<>();
-          all.forEach(each -> topics.add(each.partition().topic()));
-          hazards.add(
-              new Hazard(
-                  cause,
-                  logDir,
-                  null,
-                  "%s of %s (%d %s%s)"
-                      .formatted(
-                          RecordCount.total(all.stream().map(Unserved::count).toList()),
-                          Words.some(
-                              List.copyOf(topics).stream().map(Shown::topic).toList(),
-                              TOPICS_NAMED),
-                          all.size(),
-                          all.size() == 1 ? "directory" : "directories",
-                          deletedAt(all)),
-                  all.stream().map(each -> describe(each.count())).toList(),
-                  null,
-                  all.stream()
-                      .map(each -> each.count().directory().getFileName().toString())
-                      .toList(),
-                  null,
-                  null));
-        });
+    found.forEach((cause, all) -> {
+      SortedSet<String> topics = new TreeSet<>();
+      all.forEach(each -> topics.add(each.partition().topic()));
+      hazards.add(
+          new Hazard(
+              cause,
+              logDir,
+              null,
+              "%s of %s (%d %s%s)"
+                  .formatted(
+                      RecordCount.total(all.stream().map(Unserved::count).toList()),
+                      Words.some(
+                          List.copyOf(topics).stream().map(Shown::topic).toList(), TOPICS_NAMED),
+                      all.size(),
+                      all.size() == 1 ? "directory" : "directories",
+                      deletedAt(all)),
+              all.stream().map(each -> describe(each.count())).toList(),
+              null,
+              all.stream().map(each -> each.count().directory().getFileName().toString()).toList(),
+              null,
+              null));
+    });
     return hazards;
   }
 
@@ -153,10 +149,9 @@ public final class UnservedDirectories {
   private void add(Hazard.Cause cause, Path directory, TopicPartition partition)
       throws IOException {
     RecordCount.of(view, directory)
-        .ifPresent(
-            count ->
-                found
-                    .computeIfAbsent(cause, none -> new ArrayList<>())
-                    .add(new Unserved(partition, count)));
+        .ifPresent(count ->
+            found
+                .computeIfAbsent(cause, none -> new ArrayList<>())
+                .add(new Unserved(partition, count)));
   }
 }

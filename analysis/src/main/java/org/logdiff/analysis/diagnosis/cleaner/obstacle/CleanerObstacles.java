@@ -71,9 +71,8 @@ public final class CleanerObstacles {
   public void locateDamage() throws IOException {
     damage =
         LogDamage.firstIn(replica)
-            .map(
-                where ->
-                    new Obstacle(Kind.DAMAGED_BATCH, range.dirtyBytes(), where, LogDamage.OUTLOOK));
+            .map(where ->
+                new Obstacle(Kind.DAMAGED_BATCH, range.dirtyBytes(), where, LogDamage.OUTLOOK));
   }
 
   public CleaningRange range() {
@@ -243,14 +242,13 @@ public final class CleanerObstacles {
     boolean isBeyondPass = offset >= range.firstUncleanableOffset();
     Optional<Obstacle> first =
         found.stream()
-            .filter(
-                each ->
-                    switch (each.kind()) {
-                      case OPEN_TRANSACTION, COMPACTION_LAG -> isBeyondPass;
-                      case DIRTY_RATIO -> offset < active().baseOffset();
-                      case ACTIVE_SEGMENT -> false;
-                      default -> true;
-                    })
+            .filter(each ->
+                switch (each.kind()) {
+                  case OPEN_TRANSACTION, COMPACTION_LAG -> isBeyondPass;
+                  case DIRTY_RATIO -> offset < active().baseOffset();
+                  case ACTIVE_SEGMENT -> false;
+                  default -> true;
+                })
             .findFirst();
     return first.isEmpty() && config.isCompacted() && offset >= active().baseOffset()
         ? Optional.of(activeSegment())
@@ -285,21 +283,20 @@ public final class CleanerObstacles {
             PAUSES_UNTIL_BEHIND * config.longValue(ConfigKey.LOG_CLEANER_BACKOFF_MS));
     return DuePass.of(replica, 0, config, new ReadTimes())
         .filter(due -> atMs - due.sinceMs() > patienceMs)
-        .map(
-            due ->
-                new Obstacle(
-                        Kind.CLEANER_BEHIND,
-                        range.dirtyBytes(),
-                        "Compaction has been due since %s, and has not happened: the log takes %s up to offset %d, which %s has compacted to %s."
-                            .formatted(
-                                Times.readable(due.sinceMs()),
-                                Figures.bytes(DuePass.bytesBelow(replica, ahead.get().offset())),
-                                ahead.get().offset(),
-                                ahead.get().broker(),
-                                Figures.bytes(ahead.get().bytes())),
-                        "This broker's cleaner is switched off, has died or is busy with other partitions, or the broker was down. With --config server.properties, logdiff checks the cleaner's settings.",
-                        due.setting())
-                    .at(range.firstDirtyOffset()));
+        .map(due ->
+            new Obstacle(
+                    Kind.CLEANER_BEHIND,
+                    range.dirtyBytes(),
+                    "Compaction has been due since %s, and has not happened: the log takes %s up to offset %d, which %s has compacted to %s."
+                        .formatted(
+                            Times.readable(due.sinceMs()),
+                            Figures.bytes(DuePass.bytesBelow(replica, ahead.get().offset())),
+                            ahead.get().offset(),
+                            ahead.get().broker(),
+                            Figures.bytes(ahead.get().bytes())),
+                    "This broker's cleaner is switched off, has died or is busy with other partitions, or the broker was down. With --config server.properties, logdiff checks the cleaner's settings.",
+                    due.setting())
+                .at(range.firstDirtyOffset()));
   }
 
   private Obstacle activeSegment() throws IOException {

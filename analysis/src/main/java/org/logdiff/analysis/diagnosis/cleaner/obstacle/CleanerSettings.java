@@ -52,20 +52,19 @@ public final class CleanerSettings {
    */
   public static Optional<Obstacle> disabled(ReplicaConfig config, long bytes) {
     return switchedOffBy(config)
-        .map(
-            setting ->
-                new Obstacle(
-                    Kind.CLEANER_DISABLED,
-                    bytes,
-                    "%s=%s stops all compaction on this broker%s."
-                        .formatted(
-                            setting.key().kafkaName(),
-                            setting.text(),
-                            config.isDeleted()
-                                ? ", and also the retention of topics that are compacted"
-                                : ""),
-                    "Nothing is compacted until the broker is restarted without that setting.",
-                    setting));
+        .map(setting ->
+            new Obstacle(
+                Kind.CLEANER_DISABLED,
+                bytes,
+                "%s=%s stops all compaction on this broker%s."
+                    .formatted(
+                        setting.key().kafkaName(),
+                        setting.text(),
+                        config.isDeleted()
+                            ? ", and also the retention of topics that are compacted"
+                            : ""),
+                "Nothing is compacted until the broker is restarted without that setting.",
+                setting));
   }
 
   /** What delays a pass that is due. A pass reads the dirty bytes twice and the clean ones once. */

@@ -23,12 +23,11 @@ public record OtherCleaner(String broker, long offset, long bytes) {
     long offset = checkpoint.getAsLong();
     try {
       return PartitionDirectory.list(logDir.view(), logDir.path().resolve(partition.toString()))
-          .map(
-              directory ->
-                  directory.segments().stream()
-                      .filter(segment -> segment.baseOffset() < offset)
-                      .mapToLong(segment -> segment.log().sizeBytes())
-                      .sum())
+          .map(directory ->
+              directory.segments().stream()
+                  .filter(segment -> segment.baseOffset() < offset)
+                  .mapToLong(segment -> segment.log().sizeBytes())
+                  .sum())
           .map(bytes -> new OtherCleaner(broker, offset, bytes));
     } catch (IOException e) {
       return Optional.empty(); // the answer is about another replica, and holds without this one

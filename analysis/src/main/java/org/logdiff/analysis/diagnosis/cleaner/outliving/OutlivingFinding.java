@@ -49,12 +49,11 @@ public final class OutlivingFinding {
     this.passed = passed;
     replica = passed.replica();
     all =
-        scratch.map(
-            store ->
-                new ListWriter<>(
-                    store,
-                    (key, out) -> out.putBytes(key.bytes()),
-                    in -> new KeyEvidence(in.getBytes())));
+        scratch.map(store ->
+            new ListWriter<>(
+                store,
+                (key, out) -> out.putBytes(key.bytes()),
+                in -> new KeyEvidence(in.getBytes())));
   }
 
   /** Searches the replica. Call this once. */

@@ -231,13 +231,12 @@ public final class OutlivingValues {
             markers
                 .of(batch)
                 .filter(marker -> marker.type().isEndTransaction())
-                .ifPresent(
-                    marker -> {
-                      Long first = open.remove(batch.producerId());
-                      if (first != null && !marker.type().commitsTransaction()) {
-                        noteUncommitted(batch.producerId(), first, batch.baseOffset());
-                      }
-                    });
+                .ifPresent(marker -> {
+                  Long first = open.remove(batch.producerId());
+                  if (first != null && !marker.type().commitsTransaction()) {
+                    noteUncommitted(batch.producerId(), first, batch.baseOffset());
+                  }
+                });
           } else if (batch.isTransactional()) {
             open.putIfAbsent(batch.producerId(), batch.baseOffset());
           }

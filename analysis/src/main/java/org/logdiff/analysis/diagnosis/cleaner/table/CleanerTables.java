@@ -88,11 +88,10 @@ public final class CleanerTables {
   public boolean hasOwnFiles(PartitionReport report) {
     return report.replicas().stream()
         .map(replica -> sources.get(replica.directory()))
-        .allMatch(
-            source ->
-                source != null
-                    && source.logDir().slim().isEmpty()
-                    && !FetchManifest.isIn(view, source.logDir().path()));
+        .allMatch(source ->
+            source != null
+                && source.logDir().slim().isEmpty()
+                && !FetchManifest.isIn(view, source.logDir().path()));
   }
 
   /**
@@ -161,9 +160,8 @@ public final class CleanerTables {
   private static List<Section> sections(
       TableRows rows, List<ShownLoss> losses, TableRequest request) {
     List<Section> sections = new ArrayList<>();
-    losses.forEach(
-        loss ->
-            sections.add(rows.of(loss, Math.max(RECORD_ROWS_OF_EXAMPLE, request.listedRecords()))));
+    losses.forEach(loss ->
+        sections.add(rows.of(loss, Math.max(RECORD_ROWS_OF_EXAMPLE, request.listedRecords()))));
     List<CleanerTable.Row> ofLosses =
         sections.stream().flatMap(section -> section.rows().stream()).toList();
     sections.addAll(
@@ -200,12 +198,11 @@ public final class CleanerTables {
     List<String> failures = new ArrayList<>();
     return ReplicaOpener.open(sources.get(directory), new ArrayList<>(), failures)
         .filter(replica -> !replica.segments().isEmpty())
-        .orElseThrow(
-            () ->
-                new IOException(
-                    failures.isEmpty()
-                        ? Shown.path(directory) + ": has no segment"
-                        : String.join("; ", failures)));
+        .orElseThrow(() ->
+            new IOException(
+                failures.isEmpty()
+                    ? Shown.path(directory) + ": has no segment"
+                    : String.join("; ", failures)));
   }
 
   private static Column column(

@@ -40,11 +40,10 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
       Comparator.comparing(Finding::severity)
           .thenComparing(finding -> finding.readings().size() > 1)
           .thenComparing(finding -> !KindTable.of(finding.kind()).lack().isMarker())
-          .thenComparingLong(
-              finding ->
-                  finding.fault().records().isEmpty()
-                      ? Long.MAX_VALUE
-                      : finding.fault().records().get(0).first());
+          .thenComparingLong(finding ->
+              finding.fault().records().isEmpty()
+                  ? Long.MAX_VALUE
+                  : finding.fault().records().get(0).first());
 
   static boolean isLoss(Finding finding) {
     return isMissed(finding) || lostOnAll(finding).isPresent();
@@ -114,12 +113,8 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
   private static List<Finding> about(TableRequest request, List<Finding> losses) {
     return request
         .offsets()
-        .map(
-            asked ->
-                asked.stream()
-                    .flatMap(offset -> about(offset, losses).stream())
-                    .distinct()
-                    .toList())
+        .map(asked ->
+            asked.stream().flatMap(offset -> about(offset, losses).stream()).distinct().toList())
         .orElse(losses);
   }
 
@@ -150,9 +145,8 @@ record ShownLoss(Finding finding, Set<String> lackedBy, SortedSet<Long> recordOf
 
   private static Stream<Long> replacedValues(Finding finding) {
     return finding.detail().loss().removedValues().offsets().stream()
-        .filter(
-            offset ->
-                finding.fault().records().stream().noneMatch(range -> range.contains(offset)));
+        .filter(offset ->
+            finding.fault().records().stream().noneMatch(range -> range.contains(offset)));
   }
 
   private static SortedSet<Long> offsets(Finding finding, TableRequest request, int most) {

@@ -64,13 +64,12 @@ record TableRows(
   /** The range of a transaction can include the records of other producers. */
   private boolean belongsTo(ShownLoss loss, long offset) {
     return holders(offset)
-        .anyMatch(
-            held ->
-                !loss.lack().isMarker()
-                    || loss.isReplaced(offset)
-                    || (!held.type().isMarker()
-                        && Objects.equals(
-                            held.transactionalProducerId(), loss.finding().producerId())));
+        .anyMatch(held ->
+            !loss.lack().isMarker()
+                || loss.isReplaced(offset)
+                || (!held.type().isMarker()
+                    && Objects.equals(
+                        held.transactionalProducerId(), loss.finding().producerId())));
   }
 
   private Stream<Forecast> holders(long offset) {
@@ -93,12 +92,11 @@ record TableRows(
   /** A replica's own files go before any inference. */
   private List<OffsetRuling> cells(Optional<Long> offset, IntFunction<Fate> past) {
     return IntStream.range(0, columns.size())
-        .mapToObj(
-            replica ->
-                offset
-                    .map(at -> forecasts.get(replica).get(at).ruling())
-                    .filter(own -> own.fate() != Fate.ABSENT)
-                    .orElseGet(() -> OffsetRuling.of(past.apply(replica))))
+        .mapToObj(replica ->
+            offset
+                .map(at -> forecasts.get(replica).get(at).ruling())
+                .filter(own -> own.fate() != Fate.ABSENT)
+                .orElseGet(() -> OffsetRuling.of(past.apply(replica))))
         .toList();
   }
 
@@ -188,9 +186,8 @@ record TableRows(
     // A cleaner removes a tombstone or marker only after the records that it ends.
     boolean hasRecords =
         records.stream()
-            .anyMatch(
-                offset ->
-                    !loss.isReplaced(offset) && forecasts.get(replica).get(offset).isPresent());
+            .anyMatch(offset ->
+                !loss.isReplaced(offset) && forecasts.get(replica).get(offset).isPresent());
     if (hasRecords || place.first() < column.logStartOffset()) {
       return Fate.ABSENT;
     }
@@ -203,12 +200,11 @@ record TableRows(
     return column.nextPass() != CleanerTable.NextPass.NOT_COMPACTED
         && report.notExamined().stream().noneMatch(NotExamined::leavesVerdictOpen)
         && Stream.concat(report.findings().stream(), report.background().knownFindings().stream())
-            .allMatch(
-                finding ->
-                    ShownLoss.isMissed(finding)
-                        ? !finding.replica().equals(column.replica())
-                        : KindMeaning.of(finding) == KindMeaning.NONE
-                            && finding.severity() != Severity.ERROR);
+            .allMatch(finding ->
+                ShownLoss.isMissed(finding)
+                    ? !finding.replica().equals(column.replica())
+                    : KindMeaning.of(finding) == KindMeaning.NONE
+                        && finding.severity() != Severity.ERROR);
   }
 
   private Fate pastByOthers(long offset) {
@@ -221,12 +217,11 @@ record TableRows(
     }
     boolean isPlainValue =
         holders(offset)
-            .anyMatch(
-                held ->
-                    held.type() == RecordType.VALUE
-                        && held.transactionalProducerId() == null
-                        && (held.ruling().fate() == Fate.KEPT_AS_LATEST
-                            || held.ruling().fate() == Fate.WILL_BE_REPLACED));
+            .anyMatch(held ->
+                held.type() == RecordType.VALUE
+                    && held.transactionalProducerId() == null
+                    && (held.ruling().fate() == Fate.KEPT_AS_LATEST
+                        || held.ruling().fate() == Fate.WILL_BE_REPLACED));
     return isPlainValue ? Fate.REPLACED : Fate.COMPACTED;
   }
 }

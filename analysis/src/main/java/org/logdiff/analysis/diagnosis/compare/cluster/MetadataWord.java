@@ -94,45 +94,38 @@ final class MetadataWord implements ClusterWord {
 
   private List<Absence> findAbsences(int nodeId) {
     List<Absence> absences = new ArrayList<>();
-    partition.ifPresent(
-        history ->
-            history
-                .absences(nodeId)
-                .forEach(
-                    absence -> {
-                      List<Exhibit> exhibits = new ArrayList<>();
+    partition.ifPresent(history ->
+        history
+            .absences(nodeId)
+            .forEach(absence -> {
+              List<Exhibit> exhibits = new ArrayList<>();
+              exhibits.add(
+                  absence
+                      .left()
+                      .at()
+                      .exhibit(
+                          leadership.nameOf(nodeId)
+                              + (isNew(absence) ? " is assigned a replica" : " leaves the ISR")));
+              absence
+                  .rejoined()
+                  .ifPresent(event ->
                       exhibits.add(
-                          absence
-                              .left()
+                          event
                               .at()
                               .exhibit(
                                   leadership.nameOf(nodeId)
                                       + (isNew(absence)
-                                          ? " is assigned a replica"
-                                          : " leaves the ISR")));
-                      absence
-                          .rejoined()
-                          .ifPresent(
-                              event ->
-                                  exhibits.add(
-                                      event
-                                          .at()
-                                          .exhibit(
-                                              leadership.nameOf(nodeId)
-                                                  + (isNew(absence)
-                                                      ? " joins the ISR"
-                                                      : " is back in the ISR"))));
-                      absences.add(
-                          new Absence(
-                              text(absence),
-                              absence.leftMs(),
-                              absence.isLeftBefore(),
-                              absence.rejoinedMs().isPresent()
-                                  ? absence.rejoinedMs().getAsLong()
-                                  : null,
-                              exhibits,
-                              isNew(absence) || hasOtherDisk(absence)));
-                    }));
+                                          ? " joins the ISR"
+                                          : " is back in the ISR"))));
+              absences.add(
+                  new Absence(
+                      text(absence),
+                      absence.leftMs(),
+                      absence.isLeftBefore(),
+                      absence.rejoinedMs().isPresent() ? absence.rejoinedMs().getAsLong() : null,
+                      exhibits,
+                      isNew(absence) || hasOtherDisk(absence)));
+            }));
     return List.copyOf(absences);
   }
 

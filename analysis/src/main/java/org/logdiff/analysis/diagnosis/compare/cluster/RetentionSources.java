@@ -156,12 +156,11 @@ final class RetentionSources {
     List<Period> periods = new ArrayList<>();
     own.ifPresent(lines -> lines.periods(mayLackLines).forEach(each -> periods.add(logged(each))));
     // A line whose broker is unknown may be this broker's.
-    all.ifPresent(
-        lines ->
-            lines
-                .of(-1)
-                .lowestMs()
-                .ifPresent(ms -> periods.add(new Period(EVER, FOR_EVER, ms, FactSource.EVIDENCE))));
+    all.ifPresent(lines ->
+        lines
+            .of(-1)
+            .lowestMs()
+            .ifPresent(ms -> periods.add(new Period(EVER, FOR_EVER, ms, FactSource.EVIDENCE))));
     Optional<ConfigValue> stated =
         configuration
             .statedForBrokers(DELETE_RETENTION_MS)
@@ -184,10 +183,9 @@ final class RetentionSources {
     periods.add(
         new Period(
             EVER, own.map(LoggedRetention::knownSinceMs).orElse(FOR_EVER), lowestMs, source));
-    all.ifPresent(
-        lines ->
-            Stream.of(node, -1)
-                .forEach(each -> periods.addAll(unknown(lines.of(each), stated, lowestMs))));
+    all.ifPresent(lines ->
+        Stream.of(node, -1)
+            .forEach(each -> periods.addAll(unknown(lines.of(each), stated, lowestMs))));
     return periods.stream().map(each -> each.on(node)).toList();
   }
 
@@ -195,13 +193,12 @@ final class RetentionSources {
   private static List<Period> unknown(
       LoggedRetention lines, Optional<ConfigValue> stated, long likelyMs) {
     return lines.unknown().stream()
-        .map(
-            each ->
-                new Period(
-                    each.fromMs(),
-                    each.untilMs(),
-                    stated.map(ConfigValue::asLong).orElse(likelyMs),
-                    stated.isPresent() ? FactSource.OPERATOR : FactSource.ASSUMPTION))
+        .map(each ->
+            new Period(
+                each.fromMs(),
+                each.untilMs(),
+                stated.map(ConfigValue::asLong).orElse(likelyMs),
+                stated.isPresent() ? FactSource.OPERATOR : FactSource.ASSUMPTION))
         .toList();
   }
 
@@ -213,14 +210,13 @@ final class RetentionSources {
   private static List<Period> within(List<Period> periods, long fromMs, long untilMs) {
     return periods.stream()
         .filter(each -> each.fromMs() <= untilMs && fromMs <= each.untilMs())
-        .map(
-            each ->
-                new Period(
-                    Math.max(fromMs, each.fromMs()),
-                    Math.min(untilMs, each.untilMs()),
-                    each.valueMs(),
-                    each.source(),
-                    each.node()))
+        .map(each ->
+            new Period(
+                Math.max(fromMs, each.fromMs()),
+                Math.min(untilMs, each.untilMs()),
+                each.valueMs(),
+                each.source(),
+                each.node()))
         .toList();
   }
 }

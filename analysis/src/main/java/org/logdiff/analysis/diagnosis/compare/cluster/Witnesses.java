@@ -305,10 +305,9 @@ public final class Witnesses {
           // The high watermarks of a fetch are not of one moment.
           holders.stream()
               .filter(each -> each.fetched().isEmpty())
-              .anyMatch(
-                  each ->
-                      judge.lacksCompletedMarker(
-                          each.nodeId().orElse(-1), holders.get(0).logEndOffset())));
+              .anyMatch(each ->
+                  judge.lacksCompletedMarker(
+                      each.nodeId().orElse(-1), holders.get(0).logEndOffset())));
     };
   }
 
@@ -340,13 +339,12 @@ public final class Witnesses {
     }
     List<ReplicaEnd> ends =
         replicas.stream()
-            .map(
-                each ->
-                    ReplicaEnd.of(
-                        each,
-                        ReplicaAge.of(each, -1, copies.inSyncUntilMs(each, partition, metadata()))
-                            .inSyncMs(),
-                        suspects))
+            .map(each ->
+                ReplicaEnd.of(
+                    each,
+                    ReplicaAge.of(each, -1, copies.inSyncUntilMs(each, partition, metadata()))
+                        .inSyncMs(),
+                    suspects))
             .toList();
     LostOnAllJudge judge =
         new LostOnAllJudge(
@@ -374,9 +372,8 @@ public final class Witnesses {
           .filter(each -> each.isCommit().equals(Optional.of(false)))
           .filter(each -> each.partitions().filter(own -> own.contains(partition)).isPresent())
           .flatMap(each -> each.markerTime().stream())
-          .flatMap(
-              time ->
-                  time.completedMs().stream().mapToObj(ms -> new EndTime(time.decidedMs(), ms)));
+          .flatMap(time ->
+              time.completedMs().stream().mapToObj(ms -> new EndTime(time.decidedMs(), ms)));
     }
 
     @Override
@@ -418,17 +415,15 @@ public final class Witnesses {
     public Optional<Ended> ended(long producerId, short dataEpoch, long lastMs) {
       return log.get()
           .endOfEpoch(producerId, dataEpoch)
-          .or(
-              () ->
-                  Optional.of(log.get().of(producerId))
-                      .filter(all -> !all.isEmpty())
-                      .map(all -> all.get(all.size() - 1))
-                      .filter(
-                          last ->
-                              last.status().isComplete()
-                                  && last.producerEpoch() == dataEpoch
-                                  && !last.speaksProtocol2()
-                                  && last.timestampMs() >= lastMs))
+          .or(() ->
+              Optional.of(log.get().of(producerId))
+                  .filter(all -> !all.isEmpty())
+                  .map(all -> all.get(all.size() - 1))
+                  .filter(last ->
+                      last.status().isComplete()
+                          && last.producerEpoch() == dataEpoch
+                          && !last.speaksProtocol2()
+                          && last.timestampMs() >= lastMs))
           .map(entry -> new Ended(entry.statement(), entry.timestampMs(), entry.exhibits()));
     }
   }
@@ -472,11 +467,10 @@ public final class Witnesses {
       notes.addAll(metadata.notes());
     }
     given.brokerLogs().ifPresent(logs -> notes.addAll(logs.notes()));
-    whyForeign.ifPresent(
-        why ->
-            notes.add(
-                new NotExamined(null, "--broker-logs", why, false)
-                    .withCause(NotExamined.Cause.LEFT_OUT_INPUT)));
+    whyForeign.ifPresent(why ->
+        notes.add(
+            new NotExamined(null, "--broker-logs", why, false)
+                .withCause(NotExamined.Cause.LEFT_OUT_INPUT)));
     return notes;
   }
 
@@ -517,14 +511,13 @@ public final class Witnesses {
       Optional<LogLine> start =
           ids.isEmpty() ? Optional.empty() : given.brokerLogs().get().startInOtherCluster(ids);
       whyForeign =
-          start.map(
-              line ->
-                  line.place()
-                      + " shows a broker of cluster "
-                      + Shown.foreign(line.message().text("clusterId").orElseThrow())
-                      + ", but the log dirs belong to cluster "
-                      + Shown.foreign(String.join(", ", ids))
-                      + ". Give only the logs of that cluster");
+          start.map(line ->
+              line.place()
+                  + " shows a broker of cluster "
+                  + Shown.foreign(line.message().text("clusterId").orElseThrow())
+                  + ", but the log dirs belong to cluster "
+                  + Shown.foreign(String.join(", ", ids))
+                  + ". Give only the logs of that cluster");
       areLogsChecked = true;
     }
     return whyForeign.isPresent();

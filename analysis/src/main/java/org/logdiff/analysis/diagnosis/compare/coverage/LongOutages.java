@@ -82,13 +82,11 @@ public final class LongOutages {
           .holding(replica, replica.logEndOffset() - 1)
           .map(BatchLocator.Located::header)
           .filter(last -> last.maxTimestamp() >= 0 && last.maxTimestamp() < leftMs)
-          .filter(
-              last ->
-                  cluster.leadership().events().stream()
-                      .anyMatch(
-                          event ->
-                              event.timestampMs() < leftMs
-                                  && event.leaderEpoch() >= last.partitionLeaderEpoch()))
+          .filter(last ->
+              cluster.leadership().events().stream()
+                  .anyMatch(event ->
+                      event.timestampMs() < leftMs
+                          && event.leaderEpoch() >= last.partitionLeaderEpoch()))
           .isEmpty();
     } catch (IOException e) {
       return true;

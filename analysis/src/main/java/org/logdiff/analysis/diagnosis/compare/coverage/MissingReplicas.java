@@ -42,11 +42,10 @@ public final class MissingReplicas {
         placement.replicas().stream()
             .filter(node -> areNodesKnown && !held.contains(Optional.of(node)))
             // The partition was made or assigned while that broker was away, so it has nothing yet.
-            .filter(
-                node ->
-                    !given.nodeIds().contains(node)
-                        || unread.containsKey(node)
-                        || placement.everInIsr().contains(node))
+            .filter(node ->
+                !given.nodeIds().contains(node)
+                    || unread.containsKey(node)
+                    || placement.everInIsr().contains(node))
             .sorted()
             .toList();
     unread.keySet().retainAll(areNodesKnown ? nodes : placement.replicas());
@@ -59,12 +58,11 @@ public final class MissingReplicas {
 
   public List<Coverage.MissingReplica> listed() {
     return nodes.stream()
-        .map(
-            node ->
-                new Coverage.MissingReplica(
-                    node,
-                    placement.isr().contains(node),
-                    !placement.isr().contains(node) || placement.leftIsrMs().containsKey(node)))
+        .map(node ->
+            new Coverage.MissingReplica(
+                node,
+                placement.isr().contains(node),
+                !placement.isr().contains(node) || placement.leftIsrMs().containsKey(node)))
         .toList();
   }
 

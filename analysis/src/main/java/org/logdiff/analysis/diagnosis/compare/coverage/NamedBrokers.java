@@ -82,15 +82,14 @@ public final class NamedBrokers {
   public List<NotExamined> notes() {
     return statedNodeIds().stream()
         .filter(id -> !nodeIds.contains(Integer.valueOf(id)))
-        .map(
-            id ->
-                new NotExamined(
-                    null,
-                    "--away " + id,
-                    "none of the given meta.properties has this node id; for a directory without that"
-                        + " file, use its name in this report",
-                    false,
-                    true))
+        .map(id ->
+            new NotExamined(
+                null,
+                "--away " + id,
+                "none of the given meta.properties has this node id; for a directory without that"
+                    + " file, use its name in this report",
+                false,
+                true))
         .toList();
   }
 

@@ -49,10 +49,9 @@ public final class OfflinePartitions {
     Stream.concat(
             config.describedPartitions().stream(),
             metadata.topics().stream()
-                .flatMap(
-                    topic ->
-                        topic.partitions().keySet().stream()
-                            .map(number -> new TopicPartition(topic.name(), number))))
+                .flatMap(topic ->
+                    topic.partitions().keySet().stream()
+                        .map(number -> new TopicPartition(topic.name(), number))))
         .filter(isSelected)
         .forEach(partition -> noteOn(partition).ifPresent(note -> notes.put(partition, note)));
     return notes;

@@ -63,10 +63,9 @@ public final class AbortTraces {
     boolean isPossible =
         !aborts.isEmpty()
             || key.history.records().stream()
-                .anyMatch(
-                    record ->
-                        record.offset() > difference.offset()
-                            && canHaveMisled(key, record, loser, isAborted));
+                .anyMatch(record ->
+                    record.offset() > difference.offset()
+                        && canHaveMisled(key, record, loser, isAborted));
     return isPossible
             && use != TransactionUse.NO_TOMBSTONES
             && key.mayHaveBeenMisled(loser, difference.offset(), outages.above(difference.offset()))

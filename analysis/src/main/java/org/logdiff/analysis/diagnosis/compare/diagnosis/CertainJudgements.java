@@ -65,15 +65,14 @@ public final class CertainJudgements {
           && others.stream().allMatch(other -> key.states(other)[replica] == state)) {
         long value = KeyState.offset(state);
         Optional<KeyRecord> tombstone = key.missedTombstone(replica, value);
-        tombstone.ifPresent(
-            record ->
-                alive.add(
-                    new KeyJudgement(
-                        KeyCase.TOMBSTONE_ELSEWHERE,
-                        replica,
-                        Integer.numberOfTrailingZeros(record.mask()),
-                        value,
-                        record.offset())));
+        tombstone.ifPresent(record ->
+            alive.add(
+                new KeyJudgement(
+                    KeyCase.TOMBSTONE_ELSEWHERE,
+                    replica,
+                    Integer.numberOfTrailingZeros(record.mask()),
+                    value,
+                    record.offset())));
       }
     }
     return alive;

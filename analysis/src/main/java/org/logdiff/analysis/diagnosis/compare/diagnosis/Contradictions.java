@@ -33,14 +33,11 @@ public final class Contradictions {
     return Stream.concat(
             transactions.disputed().stream(),
             decisions.all().stream().map(OutcomeDecisions.Decision::part))
-        .filter(
-            part ->
-                IntStream.range(0, context.replicas().size())
-                    .anyMatch(r -> isContradicted(part, r)))
+        .filter(part ->
+            IntStream.range(0, context.replicas().size()).anyMatch(r -> isContradicted(part, r)))
         .sorted(
-            Comparator.comparingLong(
-                    (TransactionPart part) ->
-                        transactions.ledger().transactionOf(part).parts().get(0).firstOffset())
+            Comparator.comparingLong((TransactionPart part) ->
+                    transactions.ledger().transactionOf(part).parts().get(0).firstOffset())
                 .thenComparingLong(TransactionPart::firstOffset)
                 .thenComparingLong(TransactionPart::producerId))
         .toList();
@@ -75,15 +72,14 @@ public final class Contradictions {
     return transactions
         .lossOfWhole(part, replica)
         .filter(loss -> loss.row() != MarkerCase.HIDDEN_BY_DAMAGE)
-        .filter(
-            loss ->
-                loss.transaction()
-                    .end()
-                    .flatMap(TransactionEnd::kind)
-                    .map(kind -> kind == ProducerEvent.Kind.COMMIT)
-                    .or(() -> decisions.settled(loss.part()))
-                    .map(end -> end == isCommit)
-                    .orElse(true))
+        .filter(loss ->
+            loss.transaction()
+                .end()
+                .flatMap(TransactionEnd::kind)
+                .map(kind -> kind == ProducerEvent.Kind.COMMIT)
+                .or(() -> decisions.settled(loss.part()))
+                .map(end -> end == isCommit)
+                .orElse(true))
         .isPresent();
   }
 }

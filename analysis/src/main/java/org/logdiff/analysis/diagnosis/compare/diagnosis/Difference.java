@@ -101,12 +101,11 @@ public record Difference(
   /** Whether the holder has lost a later value of the key itself. */
   public boolean lacksLaterValue(ReplicaRange ofHolder) {
     return key.history.records().stream()
-        .anyMatch(
-            record ->
-                record.offset() > offset()
-                    && !record.isTombstone()
-                    && !record.isTransactional()
-                    && !record.isOn(holder)
-                    && ofHolder.covers(record.offset()));
+        .anyMatch(record ->
+            record.offset() > offset()
+                && !record.isTombstone()
+                && !record.isTransactional()
+                && !record.isOn(holder)
+                && ofHolder.covers(record.offset()));
   }
 }

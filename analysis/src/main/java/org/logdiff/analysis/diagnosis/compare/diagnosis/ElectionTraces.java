@@ -135,11 +135,10 @@ public final class ElectionTraces {
     for (int loser : difference.losers()) {
       boolean hasLater =
           difference.key().history.records().stream()
-              .anyMatch(
-                  record ->
-                      record.isOn(loser)
-                          && record.offset() > value.offset()
-                          && !record.isTransactional());
+              .anyMatch(record ->
+                  record.isOn(loser)
+                      && record.offset() > value.offset()
+                      && !record.isTransactional());
       if (!value.isOn(loser)
           && !hasLater
           && !context.cluster().leadership().truncatingElectionsAfter(-1).isEmpty()
@@ -323,10 +322,9 @@ public final class ElectionTraces {
     for (int loser : lacking) {
       if (new BatchLocator()
           .firstEndingAtOrAbove(context.replicas().get(loser), record.offset())
-          .filter(
-              batch ->
-                  batch.header().baseOffset() < parting
-                      && batch.header().partitionLeaderEpoch() <= lastEpoch)
+          .filter(batch ->
+              batch.header().baseOffset() < parting
+                  && batch.header().partitionLeaderEpoch() <= lastEpoch)
           .isPresent()) {
         return false;
       }

@@ -95,16 +95,14 @@ public final class EmptyRanges {
     hasProvenLoss |= isProvenLoss;
     Optional<Range> around = around(value.offset());
     lacksPlainValueInBatch |= around.isEmpty() && !value.isTransactional();
-    around.ifPresent(
-        range -> {
-          byEnd.put(range.goesOnAt, range);
-          range.firstOffset = Math.min(range.firstOffset, value.offset());
-          range.last =
-              range.last == null || range.last.offset() < value.offset() ? value : range.last;
-          range.keys += keys;
-          range.hasProvenLoss |= isProvenLoss;
-          range.hasPlainValue |= !value.isTransactional();
-        });
+    around.ifPresent(range -> {
+      byEnd.put(range.goesOnAt, range);
+      range.firstOffset = Math.min(range.firstOffset, value.offset());
+      range.last = range.last == null || range.last.offset() < value.offset() ? value : range.last;
+      range.keys += keys;
+      range.hasProvenLoss |= isProvenLoss;
+      range.hasPlainValue |= !value.isTransactional();
+    });
   }
 
   /**
@@ -133,10 +131,9 @@ public final class EmptyRanges {
     }
     Range only = counted.get(0);
     return Optional.of(only)
-        .filter(
-            any ->
-                own.equals(Optional.of(only))
-                    || (value.isTransactional() && value.offset() > only.firstOffset));
+        .filter(any ->
+            own.equals(Optional.of(only))
+                || (value.isTransactional() && value.offset() > only.firstOffset));
   }
 
   /**

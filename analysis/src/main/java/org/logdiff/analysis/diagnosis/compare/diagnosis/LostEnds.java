@@ -65,10 +65,8 @@ public final class LostEnds {
             || (decisions.settled(loss.part()).orElse(false)
                 && decisions
                     .of(loss.part())
-                    .map(
-                        decision ->
-                            decision.isByCoordinator()
-                                || !decisions.hasLostTombstone(loss.replica()))
+                    .map(decision ->
+                        decision.isByCoordinator() || !decisions.hasLostTombstone(loss.replica()))
                     .orElse(true)));
   }
 
@@ -113,9 +111,8 @@ public final class LostEnds {
             .filter(end -> end.place().offset() != null)
             .collect(Collectors.groupingBy(LostEnds::replicaAndOffset));
     return ends.stream()
-        .map(
-            end ->
-                end.place().isGuessed() ? settled(end, byOffset.get(replicaAndOffset(end))) : end)
+        .map(end ->
+            end.place().isGuessed() ? settled(end, byOffset.get(replicaAndOffset(end))) : end)
         .toList();
   }
 
@@ -131,20 +128,18 @@ public final class LostEnds {
 
   private static Optional<MarkerPlace> byCoordinator(MarkerLoss loss) {
     return survivingEnd(loss)
-        .filter(
-            end ->
-                loss.part()
-                    .decision()
-                    .filter(each -> each.decidedMs().orElse(Long.MAX_VALUE) <= end.timestamp())
-                    .filter(each -> end.timestamp() <= each.completedMs().orElse(-1))
-                    .isPresent())
-        .map(
-            end ->
-                MarkerPlace.at(
-                    end.offset(),
-                    "the control batch at offset "
-                        + end.offset()
-                        + " was written while the coordinator ended this transaction"));
+        .filter(end ->
+            loss.part()
+                .decision()
+                .filter(each -> each.decidedMs().orElse(Long.MAX_VALUE) <= end.timestamp())
+                .filter(each -> end.timestamp() <= each.completedMs().orElse(-1))
+                .isPresent())
+        .map(end ->
+            MarkerPlace.at(
+                end.offset(),
+                "the control batch at offset "
+                    + end.offset()
+                    + " was written while the coordinator ended this transaction"));
   }
 
   /** A guess that puts the markers of two producers at one offset is dropped. */
@@ -201,13 +196,11 @@ public final class LostEnds {
   private List<TransactionPart> deletedFrom(int replica) {
     return keys.stream()
         .filter(key -> key.unprovenParts().isEmpty())
-        .flatMap(
-            key ->
-                key.judge(decisions.assumed()).stream()
-                    .filter(
-                        each ->
-                            each.replica() == replica && each.row() == KeyCase.KEY_GONE_ELSEWHERE)
-                    .map(each -> key.partOf(key.history.at(each.offset()))))
+        .flatMap(key ->
+            key.judge(decisions.assumed()).stream()
+                .filter(
+                    each -> each.replica() == replica && each.row() == KeyCase.KEY_GONE_ELSEWHERE)
+                .map(each -> key.partOf(key.history.at(each.offset()))))
         .distinct()
         .limit(2)
         .toList();

@@ -80,12 +80,11 @@ final class OpenOutcomes {
         for (KeyJudgement judgement : key.judge(tried.assumed)) {
           Difference difference = Difference.of(key, judgement, tried.assumed);
           atFault(difference, tried)
-              .forEach(
-                  (replica, why) -> {
-                    if (named.add(replica)) {
-                      doubts.add(PossibleCauses.ofDoubt(difference, replica, why));
-                    }
-                  });
+              .forEach((replica, why) -> {
+                if (named.add(replica)) {
+                  doubts.add(PossibleCauses.ofDoubt(difference, replica, why));
+                }
+              });
         }
       }
     }
@@ -181,10 +180,9 @@ final class OpenOutcomes {
       TransactionPart part = decision.part();
       boolean isLost =
           IntStream.range(0, Integer.SIZE)
-              .anyMatch(
-                  r ->
-                      transactions.loss(part, r).isPresent()
-                          || transactions.endsOtherwise(r, part, decision.isCommit()));
+              .anyMatch(r ->
+                  transactions.loss(part, r).isPresent()
+                      || transactions.endsOtherwise(r, part, decision.isCommit()));
       if (isLost && !decision.isByCoordinator()) {
         tried.add(
             new Tried(part, taken.with(part, !decision.isCommit()), undecided.contains(part)));
@@ -229,11 +227,10 @@ final class OpenOutcomes {
   private boolean isEndTold(TransactionPart part) {
     boolean isCommit = decisions.assumed().isCommitted(part);
     return IntStream.range(0, Integer.SIZE)
-        .anyMatch(
-            r ->
-                transactions
-                    .loss(part, r)
-                    .map(loss -> LostEnds.counts(loss, decisions))
-                    .orElseGet(() -> transactions.endsOtherwise(r, part, isCommit)));
+        .anyMatch(r ->
+            transactions
+                .loss(part, r)
+                .map(loss -> LostEnds.counts(loss, decisions))
+                .orElseGet(() -> transactions.endsOtherwise(r, part, isCommit)));
   }
 }

@@ -163,10 +163,9 @@ public final class OutcomeDecisions {
         keys.stream()
             .filter(key -> !decisions.isEmpty() && key.unprovenParts().isEmpty())
             .flatMap(key -> key.judge(assumed).stream())
-            .filter(
-                each ->
-                    each.row() == KeyCase.TOMBSTONE_ELSEWHERE
-                        || each.row() == KeyCase.KEY_GONE_ELSEWHERE)
+            .filter(each ->
+                each.row() == KeyCase.TOMBSTONE_ELSEWHERE
+                    || each.row() == KeyCase.KEY_GONE_ELSEWHERE)
             .map(KeyJudgement::replica)
             .collect(Collectors.toSet());
   }

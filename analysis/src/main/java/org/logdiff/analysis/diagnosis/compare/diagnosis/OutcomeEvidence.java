@@ -156,21 +156,18 @@ public final class OutcomeEvidence {
   private List<Integer> withoutValuesOf(TransactionPart part) {
     if (uncontested.contains(part)) {
       return IntStream.range(0, context.replicas().size())
-          .filter(
-              r ->
-                  (part.holders() & 1 << r) == 0
-                      && context.ranges().get(r).covers(part.lastOffset()))
+          .filter(r ->
+              (part.holders() & 1 << r) == 0 && context.ranges().get(r).covers(part.lastOffset()))
           .boxed()
           .toList();
     }
     AssumedOutcomes committed = assumed.with(part, true);
     return keysOfParts.writtenIn(part).stream()
-        .flatMap(
-            key ->
-                key.judge(committed).stream()
-                    .filter(each -> each.row() == KeyCase.KEY_GONE_ELSEWHERE)
-                    .filter(each -> part.equals(key.partOf(key.history.at(each.offset()))))
-                    .flatMap(each -> key.witnesses(each.offset(), committed).stream()))
+        .flatMap(key ->
+            key.judge(committed).stream()
+                .filter(each -> each.row() == KeyCase.KEY_GONE_ELSEWHERE)
+                .filter(each -> part.equals(key.partOf(key.history.at(each.offset()))))
+                .flatMap(each -> key.witnesses(each.offset(), committed).stream()))
         .filter(r -> (part.holders() & 1 << r) == 0)
         .distinct()
         .toList();
@@ -222,10 +219,8 @@ public final class OutcomeEvidence {
   /** Those of the samples of all keys, under the outcomes that are assumed. */
   public List<Difference> differences() {
     return details().keys().stream()
-        .flatMap(
-            key ->
-                key.judge(assumed).stream()
-                    .map(judgement -> Difference.of(key, judgement, assumed)))
+        .flatMap(key ->
+            key.judge(assumed).stream().map(judgement -> Difference.of(key, judgement, assumed)))
         .toList();
   }
 
@@ -233,10 +228,9 @@ public final class OutcomeEvidence {
   public Stream<Difference> differencesIfCommitted(TransactionPart part) {
     AssumedOutcomes committed = assumed.with(part, true);
     return keysOfParts.writtenIn(part).stream()
-        .flatMap(
-            key ->
-                key.judge(committed).stream()
-                    .map(judgement -> Difference.of(key, judgement, committed)));
+        .flatMap(key ->
+            key.judge(committed).stream()
+                .map(judgement -> Difference.of(key, judgement, committed)));
   }
 
   /**
@@ -246,10 +240,9 @@ public final class OutcomeEvidence {
   public List<Difference> laterDifferencesIfCommitted(TransactionPart part) {
     AssumedOutcomes committed = assumed.with(part, true);
     return keysOfParts.touchedBy(part).stream()
-        .flatMap(
-            key ->
-                key.judge(committed).stream()
-                    .map(judgement -> Difference.of(key, judgement, committed)))
+        .flatMap(key ->
+            key.judge(committed).stream()
+                .map(judgement -> Difference.of(key, judgement, committed)))
         .filter(each -> each.offset() > part.lastOffset() && each.judgement().tombstoneOffset() < 0)
         .toList();
   }
@@ -261,10 +254,9 @@ public final class OutcomeEvidence {
     return IntStream.range(0, context.replicas().size())
         .filter(r -> (part.holders() & 1 << r) != 0)
         .mapToObj(context.replicas()::get)
-        .anyMatch(
-            replica ->
-                Optional.ofNullable(TakenForAborted.showingOpen(replica, part))
-                    .filter(snapshot -> !replica.isSegmentBase(snapshot.offset()))
-                    .isPresent());
+        .anyMatch(replica ->
+            Optional.ofNullable(TakenForAborted.showingOpen(replica, part))
+                .filter(snapshot -> !replica.isSegmentBase(snapshot.offset()))
+                .isPresent());
   }
 }

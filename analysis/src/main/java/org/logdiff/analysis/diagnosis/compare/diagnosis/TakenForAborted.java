@@ -69,23 +69,21 @@ public record TakenForAborted(
     return transactions
         .ledger()
         .possibleAbortOn(replica, part, ownEnd)
-        .map(
-            event ->
-                new TakenForAborted(
-                    part,
-                    end,
-                    event.firstOffset(),
-                    -1,
-                    showingOpen(context.replicas().get(replica), part)));
+        .map(event ->
+            new TakenForAborted(
+                part,
+                end,
+                event.firstOffset(),
+                -1,
+                showingOpen(context.replicas().get(replica), part)));
   }
 
   private static Optional<AbortedTxn> inIndex(List<AbortedTxn> ofProducer, TransactionPart part) {
     return ofProducer.stream()
-        .filter(
-            entry ->
-                entry.firstOffset() >= part.firstOffset()
-                    && entry.firstOffset() <= part.lastOffset()
-                    && entry.lastOffset() > part.lastOffset())
+        .filter(entry ->
+            entry.firstOffset() >= part.firstOffset()
+                && entry.firstOffset() <= part.lastOffset()
+                && entry.lastOffset() > part.lastOffset())
         .findFirst();
   }
 

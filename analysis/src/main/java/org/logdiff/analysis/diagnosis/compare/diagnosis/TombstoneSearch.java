@@ -142,10 +142,9 @@ public final class TombstoneSearch {
   /** The transactions above the value of which only the holder's producer snapshots know. */
   public Stream<VanishedTransaction> vanishedAbove(Difference difference) {
     return details.vanished().stream()
-        .filter(
-            transaction ->
-                transaction.replica() == difference.holder()
-                    && difference.offset() < transaction.lastOffset());
+        .filter(transaction ->
+            transaction.replica() == difference.holder()
+                && difference.offset() < transaction.lastOffset());
   }
 
   /** A holder that would have received any tombstone; -1 if there is none. */
@@ -180,10 +179,9 @@ public final class TombstoneSearch {
     return difference
         .key()
         .missedTombstone(difference.holder(), difference.offset())
-        .map(
-            record ->
-                new Tombstone.Exists(
-                    record.offset(), Integer.numberOfTrailingZeros(record.mask()), null));
+        .map(record ->
+            new Tombstone.Exists(
+                record.offset(), Integer.numberOfTrailingZeros(record.mask()), null));
   }
 
   private Optional<Tombstone.Exists> inDeletedSegments(Difference difference) throws IOException {
@@ -338,20 +336,16 @@ public final class TombstoneSearch {
         && context.replicas().get(holder).nodeId().stream()
             .flatMap(node -> context.cluster().absences(node).stream())
             .filter(ClusterWord.Absence::isOver)
-            .anyMatch(
-                absence ->
-                    context.cluster().deleteRetention().isProbablyLong(absence)
-                        || !details
-                            .outages()
-                            .mayBeMissedUnseen(holder, offset + 1, Long.MAX_VALUE));
+            .anyMatch(absence ->
+                context.cluster().deleteRetention().isProbablyLong(absence)
+                    || !details.outages().mayBeMissedUnseen(holder, offset + 1, Long.MAX_VALUE));
   }
 
   /** The tombstone may be there still, on the broker of a copy that is not whole. */
   private boolean isHiddenSomewhere(CandidateOffsets places) {
     return context.ranges().stream()
-        .anyMatch(
-            range ->
-                places.ranges().stream().anyMatch(gap -> range.mayHide(gap.first(), gap.last())));
+        .anyMatch(range ->
+            places.ranges().stream().anyMatch(gap -> range.mayHide(gap.first(), gap.last())));
   }
 
   /**

@@ -63,15 +63,13 @@ public final class AssumedOutcomes {
   /** Tests the parts of which it says ABORT, and of which a replica has data. */
   boolean isAnyAbortedOn(int replica, Predicate<TransactionPart> test) {
     return changed.keySet().stream()
-            .anyMatch(
-                part ->
-                    !isCommitted(part) && (part.holders() & 1 << replica) != 0 && test.test(part))
+            .anyMatch(part ->
+                !isCommitted(part) && (part.holders() & 1 << replica) != 0 && test.test(part))
         || shared.abortedByHolders.entrySet().stream()
             .filter(entry -> (entry.getKey() & 1 << replica) != 0)
-            .anyMatch(
-                entry ->
-                    entry.getValue().stream()
-                        .anyMatch(part -> !changed.containsKey(part) && test.test(part)));
+            .anyMatch(entry ->
+                entry.getValue().stream()
+                    .anyMatch(part -> !changed.containsKey(part) && test.test(part)));
   }
 
   public AssumedOutcomes with(TransactionPart part, boolean isCommitted) {

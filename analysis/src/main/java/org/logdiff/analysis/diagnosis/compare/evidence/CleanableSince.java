@@ -52,11 +52,10 @@ final class CleanableSince {
       transaction
           .end()
           .filter(end -> clockErrorMs.isPresent())
-          .ifPresent(
-              end ->
-                  note(
-                      isOwnEnd(ledger, last, end) ? last.firstOffset() : end.offset(),
-                      end.timestamp() - clockErrorMs.getAsLong()));
+          .ifPresent(end ->
+              note(
+                  isOwnEnd(ledger, last, end) ? last.firstOffset() : end.offset(),
+                  end.timestamp() - clockErrorMs.getAsLong()));
     }
     long lowest = Long.MAX_VALUE;
     for (Map.Entry<Long, Long> entry : offsets.descendingMap().entrySet()) {

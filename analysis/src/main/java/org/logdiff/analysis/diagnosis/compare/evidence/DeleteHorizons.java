@@ -39,12 +39,8 @@ final class DeleteHorizons {
 
   private static boolean isEverSet(ClusterWord cluster) {
     return cluster.assignedNodes().stream()
-        .flatMap(
-            node ->
-                cluster
-                    .configuration()
-                    .recordedHistory(ConfigKey.DELETE_RETENTION_MS, node)
-                    .stream())
+        .flatMap(node ->
+            cluster.configuration().recordedHistory(ConfigKey.DELETE_RETENTION_MS, node).stream())
         .anyMatch(each -> each.value().setting().isPresent());
   }
 

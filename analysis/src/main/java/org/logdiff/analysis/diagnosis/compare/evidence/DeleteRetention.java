@@ -132,12 +132,11 @@ public final class DeleteRetention {
   /** Whether a value from this source may be needed to rule an absence out. */
   public boolean rulesOutBy(FactSource source, ClusterWord.Absence absence) {
     return periods.stream()
-        .anyMatch(
-            each ->
-                each.source == source
-                    && absence.isShorterThan(each.valueMs)
-                    && each.fromMs <= absence.untilMs()
-                    && absence.fromMs() <= each.untilMs);
+        .anyMatch(each ->
+            each.source == source
+                && absence.isShorterThan(each.valueMs)
+                && each.fromMs <= absence.untilMs()
+                && absence.fromMs() <= each.untilMs);
   }
 
   Shortest ever() {
@@ -159,11 +158,8 @@ public final class DeleteRetention {
     Shortest shortest = between(fromMs, untilMs);
     return shortest.isCertain()
             && periods.stream()
-                .allMatch(
-                    each ->
-                        each.fromMs > untilMs
-                            || fromMs > each.untilMs
-                            || each.valueMs == shortest.ms())
+                .allMatch(each ->
+                    each.fromMs > untilMs || fromMs > each.untilMs || each.valueMs == shortest.ms())
         ? OptionalLong.of(shortest.ms())
         : OptionalLong.empty();
   }

@@ -135,15 +135,14 @@ public final class EvidenceScan implements AutoCloseable {
             gathered.suspects(),
             gathered
                 .details()
-                .map(
-                    all ->
-                        evaluated(
-                            new Outages(context, ledger, all.gaps(), survey),
-                            all.gaps(),
-                            all.unseen(),
-                            all.transactionUse(),
-                            all.markerKeys(),
-                            all.vanished()))));
+                .map(all ->
+                    evaluated(
+                        new Outages(context, ledger, all.gaps(), survey),
+                        all.gaps(),
+                        all.unseen(),
+                        all.transactionUse(),
+                        all.markerKeys(),
+                        all.vanished()))));
   }
 
   /** What the coordinators' logs say of the partition's transactions; after {@link #run}. */
@@ -310,9 +309,8 @@ public final class EvidenceScan implements AutoCloseable {
     longestFirst.add(() -> missedByIndex = missedByIndex());
     for (int r = 0; r < stable.length; r++) {
       int replica = r;
-      longestFirst.add(
-          () ->
-              stable[replica] = StableOffset.of(replica, survey.byProducer, replicas.get(replica)));
+      longestFirst.add(() ->
+          stable[replica] = StableOffset.of(replica, survey.byProducer, replicas.get(replica)));
     }
     WorkThreads.share(
         request.threads(), longestFirst.size(), piece -> longestFirst.get(piece).work());

@@ -87,11 +87,10 @@ public final class ExaminedFiles {
 
   private static boolean hasChanged(EvidenceView view, DirectoryEntry before) {
     return described(view, before.path())
-        .filter(
-            now ->
-                now.sizeBytes() == before.sizeBytes()
-                    && now.lastModifiedMs() == before.lastModifiedMs()
-                    && now.fileKey().equals(before.fileKey()))
+        .filter(now ->
+            now.sizeBytes() == before.sizeBytes()
+                && now.lastModifiedMs() == before.lastModifiedMs()
+                && now.fileKey().equals(before.fileKey()))
         .isEmpty();
   }
 

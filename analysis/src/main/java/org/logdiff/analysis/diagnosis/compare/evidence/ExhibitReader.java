@@ -164,21 +164,20 @@ public final class ExhibitReader {
   private static Exhibit withOriginal(EvidenceView view, Exhibit exhibit) {
     return SlimCopies.of(view)
         .originalPosition(exhibit.file(), exhibit.position())
-        .map(
-            position ->
-                new Exhibit(
-                    exhibit.replica(),
-                    exhibit.file(),
-                    exhibit.position(),
-                    exhibit.length(),
-                    exhibit.offset(),
-                    exhibit.shows()
-                        + " (slim copy; in the original: position "
-                        + position
-                        + ", length "
-                        + SlimCopies.of(view)
-                            .originalLength(exhibit.file(), exhibit.position(), exhibit.length())
-                        + ")"))
+        .map(position ->
+            new Exhibit(
+                exhibit.replica(),
+                exhibit.file(),
+                exhibit.position(),
+                exhibit.length(),
+                exhibit.offset(),
+                exhibit.shows()
+                    + " (slim copy; in the original: position "
+                    + position
+                    + ", length "
+                    + SlimCopies.of(view)
+                        .originalLength(exhibit.file(), exhibit.position(), exhibit.length())
+                    + ")"))
         .orElse(exhibit);
   }
 }

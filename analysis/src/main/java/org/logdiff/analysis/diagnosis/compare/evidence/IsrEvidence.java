@@ -113,19 +113,16 @@ final class IsrEvidence {
   Window around(int epoch, long lowestOffset, long latestMs) {
     long tooEarly =
         IntStream.range(0, events.size())
-            .takeWhile(
-                i ->
-                    !cleanable.mayBeReached(lowestOffset, events.get(i).timestampMs())
-                        || (logged != null && logged.endOffset(i) <= lowestOffset))
+            .takeWhile(i ->
+                !cleanable.mayBeReached(lowestOffset, events.get(i).timestampMs())
+                    || (logged != null && logged.endOffset(i) <= lowestOffset))
             .count();
     long earlyEnough =
         IntStream.range(0, events.size())
-            .takeWhile(
-                i ->
-                    clockErrorMs.isEmpty()
-                        || (logged != null && logged.isGap(i))
-                        || events.get(i).timestampMs() - skewMs - clockErrorMs.getAsLong()
-                            < latestMs)
+            .takeWhile(i ->
+                clockErrorMs.isEmpty()
+                    || (logged != null && logged.isGap(i))
+                    || events.get(i).timestampMs() - skewMs - clockErrorMs.getAsLong() < latestMs)
             .count();
     return new Window(epoch, (int) tooEarly, (int) earlyEnough - 1);
   }

@@ -78,12 +78,11 @@ final class IsrHistory {
         losers.mayCopy(node, event.leader());
       }
     }
-    outSince.forEach(
-        (node, left) -> {
-          if (counts(absences, node, left, events.size())) {
-            losers.mayLose(node);
-          }
-        });
+    outSince.forEach((node, left) -> {
+      if (counts(absences, node, left, events.size())) {
+        losers.mayLose(node);
+      }
+    });
     return losers;
   }
 

@@ -87,13 +87,11 @@ public final class KeptData {
         .get(r)
         .snapshotAtStart()
         .filter(snapshot -> snapshot.offset() > part.lastOffset())
-        .filter(
-            snapshot ->
-                snapshot.entries().of(part.producerId()).stream()
-                    .noneMatch(
-                        entry ->
-                            entry.hasOpenTransaction()
-                                && entry.currentTxnFirstOffset() <= part.lastOffset()))
+        .filter(snapshot ->
+            snapshot.entries().of(part.producerId()).stream()
+                .noneMatch(entry ->
+                    entry.hasOpenTransaction()
+                        && entry.currentTxnFirstOffset() <= part.lastOffset()))
         .isPresent();
   }
 }

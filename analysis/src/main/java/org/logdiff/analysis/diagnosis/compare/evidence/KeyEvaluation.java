@@ -64,13 +64,11 @@ public final class KeyEvaluation {
         ranges.stream().allMatch(range -> range.unknown().isEmpty())
             ? ranges
             : ranges.stream()
-                .map(
-                    range ->
-                        range.hidingOnly(
-                            hidden ->
-                                unseen.mayHoldUnknownRecord(hidden)
-                                    || history.records().stream()
-                                        .anyMatch(record -> hidden.contains(record.offset()))))
+                .map(range ->
+                    range.hidingOnly(hidden ->
+                        unseen.mayHoldUnknownRecord(hidden)
+                            || history.records().stream()
+                                .anyMatch(record -> hidden.contains(record.offset()))))
                 .toList();
     this.unseen = unseen;
     this.taken = taken;
@@ -199,10 +197,9 @@ public final class KeyEvaluation {
   public List<Integer> witnesses(long offset, AssumedOutcomes reading) {
     KeyJudge judge = new KeyJudge(ranges);
     long[] states = states(reading);
-    return replicas(
-        r ->
-            !ranges.get(r).mayHide(offset, offset)
-                && judge.isGone(r, offset, states, (x, at) -> isExcused(x, at, reading)));
+    return replicas(r ->
+        !ranges.get(r).mayHide(offset, offset)
+            && judge.isGone(r, offset, states, (x, at) -> isExcused(x, at, reading)));
   }
 
   /**
@@ -273,12 +270,11 @@ public final class KeyEvaluation {
    */
   public boolean mayHaveBeenMisled(int replica, long offset, Outages.Miss marker) {
     List<Integer> lacking =
-        replicas(
-            r ->
-                ranges.get(r).covers(offset)
-                    && !ranges.get(r).mayHideAtOrAbove(offset)
-                    && !ranges.get(r).partsAtEnd()
-                    && lastOffsetOn(r) < offset);
+        replicas(r ->
+            ranges.get(r).covers(offset)
+                && !ranges.get(r).mayHideAtOrAbove(offset)
+                && !ranges.get(r).partsAtEnd()
+                && lastOffsetOn(r) < offset);
     List<Integer> suspects = lacking.contains(replica) ? lacking : List.of(replica);
     KeyRecord value = history.at(offset);
     return !marker.rulesOut(suspects, replicas(r -> value != null && value.isOn(r)))
@@ -416,11 +412,10 @@ public final class KeyEvaluation {
   boolean lacksValue(int replica) {
     long own = KeyState.offset(states(AssumedOutcomes.NONE)[replica]);
     return history.records().stream()
-        .anyMatch(
-            record ->
-                !record.isTombstone()
-                    && record.offset() > own
-                    && !record.isOn(replica)
-                    && ranges.get(replica).covers(record.offset()));
+        .anyMatch(record ->
+            !record.isTombstone()
+                && record.offset() > own
+                && !record.isOn(replica)
+                && ranges.get(replica).covers(record.offset()));
   }
 }

@@ -130,14 +130,12 @@ public final class KeysOfParts {
   /** First those that no transaction of their own can explain. */
   private List<Integer> lackedBy(int replica) {
     return Stream.of(true, false)
-        .flatMap(
-            hasNone ->
-                IntStream.range(0, keys.size())
-                    .filter(
-                        i ->
-                            keys.get(i).unprovenParts().isEmpty() == hasNone
-                                && keys.get(i).lacksValue(replica))
-                    .boxed())
+        .flatMap(hasNone ->
+            IntStream.range(0, keys.size())
+                .filter(i ->
+                    keys.get(i).unprovenParts().isEmpty() == hasNone
+                        && keys.get(i).lacksValue(replica))
+                .boxed())
         .limit(Math.max(FEWEST_TRIED, PAIRS_TRIED / taken.openQuestions()))
         .toList();
   }

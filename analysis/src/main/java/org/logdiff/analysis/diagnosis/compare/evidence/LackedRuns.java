@@ -65,10 +65,8 @@ public final class LackedRuns {
                 .map(batch -> batch.header().baseOffset());
         goesOnAt
             .filter(next -> next > value.offset())
-            .ifPresent(
-                next ->
-                    byEnd.merge(
-                        next, new Run(new OffsetRange(value.offset(), next - 1), 1), Run::and));
+            .ifPresent(next ->
+                byEnd.merge(next, new Run(new OffsetRange(value.offset(), next - 1), 1), Run::and));
       }
     }
     return byEnd.values().stream()

@@ -51,11 +51,10 @@ record LastRestart(long earlierStartMs, long startMs, long logEndOffset) {
             .max()
             .orElse(-1);
     return context.cluster().leadership().events().stream()
-        .anyMatch(
-            event ->
-                event.leaderEpoch() > epoch
-                    && event.leader() != replica.nodeId().orElseThrow()
-                    && context.startOfEpoch(event.leaderEpoch()) == offset);
+        .anyMatch(event ->
+            event.leaderEpoch() > epoch
+                && event.leader() != replica.nodeId().orElseThrow()
+                && context.startOfEpoch(event.leaderEpoch()) == offset);
   }
 
   /** Whether this is the only start that can lie in an absence, or the absence came later. */

@@ -156,12 +156,11 @@ public final class LeaderlessTimes {
     Map<Long, Long> lastMarkersMs = new HashMap<>();
     periods
         .headMap(Long.MAX_VALUE)
-        .forEach(
-            (offset, period) -> {
-              if (period.fromMs() > 0) {
-                lastMarkersMs.put(offset, lastMarkerMsBelow(offset, batches));
-              }
-            });
+        .forEach((offset, period) -> {
+          if (period.fromMs() > 0) {
+            lastMarkersMs.put(offset, lastMarkerMsBelow(offset, batches));
+          }
+        });
     if (lastMarkersMs.isEmpty()) {
       return List.of();
     }
@@ -169,15 +168,11 @@ public final class LeaderlessTimes {
         .map(ProducerEvent::producerId)
         .distinct()
         .flatMap(coordinator::abortTimes)
-        .flatMap(
-            abort ->
-                lastMarkersMs.keySet().stream()
-                    .filter(offset -> abort.decidedMs() > lastMarkersMs.get(offset))
-                    .filter(
-                        offset ->
-                            periods
-                                .get(offset)
-                                .includes(abort.completedMs(), ClockSkew.ASSUMED_MS)))
+        .flatMap(abort ->
+            lastMarkersMs.keySet().stream()
+                .filter(offset -> abort.decidedMs() > lastMarkersMs.get(offset))
+                .filter(offset ->
+                    periods.get(offset).includes(abort.completedMs(), ClockSkew.ASSUMED_MS)))
         .distinct()
         .toList();
   }
@@ -264,11 +259,10 @@ public final class LeaderlessTimes {
   private Stream<String> assumptionsAt(Stream<Long> offsets, Outages outages) {
     return offsets
         .filter(offset -> mayAnyHaveMissed(offset, outages))
-        .flatMap(
-            offset ->
-                afterCrashes.contains(offset)
-                    ? Stream.of(ClockSkew.ASSUMED, CRASH_LOSES_LITTLE)
-                    : Stream.of(ClockSkew.ASSUMED));
+        .flatMap(offset ->
+            afterCrashes.contains(offset)
+                ? Stream.of(ClockSkew.ASSUMED, CRASH_LOSES_LITTLE)
+                : Stream.of(ClockSkew.ASSUMED));
   }
 
   private boolean mayAnyHaveMissed(long fromOffset, Outages outages) {
@@ -307,13 +301,10 @@ public final class LeaderlessTimes {
     OptionalLong completedMs =
         decision.map(CoordinatorWord.Decision::completedMs).orElse(OptionalLong.empty());
     return whileOpen.entrySet().stream()
-        .filter(
-            each ->
-                completedMs.stream()
-                    .allMatch(ms -> each.getValue().includes(ms, ClockSkew.ASSUMED_MS)))
-        .filter(
-            each ->
-                hasRoomForNextMarker(part, each.getKey()) && mayBeMissedFrom.test(each.getKey()))
+        .filter(each ->
+            completedMs.stream().allMatch(ms -> each.getValue().includes(ms, ClockSkew.ASSUMED_MS)))
+        .filter(each ->
+            hasRoomForNextMarker(part, each.getKey()) && mayBeMissedFrom.test(each.getKey()))
         .map(Map.Entry::getValue);
   }
 

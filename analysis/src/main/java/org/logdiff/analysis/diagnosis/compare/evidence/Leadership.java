@@ -161,12 +161,11 @@ public final class Leadership {
     long untilMs = absence.isOver() ? absence.untilMs() : fromMs;
     return IntStream.range(1, events.size())
         .filter(i -> events.get(i - 1).leader() < 0)
-        .mapToLong(
-            i ->
-                Math.max(
-                    0,
-                    Math.min(untilMs, events.get(i).timestampMs())
-                        - Math.max(fromMs, events.get(i - 1).timestampMs())))
+        .mapToLong(i ->
+            Math.max(
+                0,
+                Math.min(untilMs, events.get(i).timestampMs())
+                    - Math.max(fromMs, events.get(i - 1).timestampMs())))
         .sum();
   }
 
@@ -215,9 +214,8 @@ public final class Leadership {
    */
   List<PartitionEvent> returnsAfterCrashes(int afterEpoch, int untilEpoch) {
     return IntStream.range(1, events.size())
-        .filter(
-            i ->
-                events.get(i).leader() >= 0 && events.get(i - 1).leader() != events.get(i).leader())
+        .filter(i ->
+            events.get(i).leader() >= 0 && events.get(i - 1).leader() != events.get(i).leader())
         .mapToObj(events::get)
         .filter(event -> afterEpoch < event.leaderEpoch() && event.leaderEpoch() <= untilEpoch)
         .filter(event -> followsCrash(event, afterEpoch))
@@ -282,11 +280,10 @@ public final class Leadership {
   private boolean followsCrash(PartitionEvent election, int sinceEpoch) {
     long inIsrOffset =
         events.subList(0, events.indexOf(election)).stream()
-            .filter(
-                state ->
-                    state.leader() >= 0
-                        && state.leaderEpoch() >= sinceEpoch
-                        && state.isr().contains(election.leader()))
+            .filter(state ->
+                state.leader() >= 0
+                    && state.leaderEpoch() >= sinceEpoch
+                    && state.isr().contains(election.leader()))
             .mapToLong(state -> state.at().offset())
             .max()
             .orElse(Long.MAX_VALUE);
@@ -374,9 +371,8 @@ public final class Leadership {
     OptionalLong end =
         events.indexOf(election) > 0 ? metadataEndOffset(leader) : OptionalLong.empty();
     return ledBefore(election).stream()
-        .filter(
-            state ->
-                end.isPresent() && (state.at().offset() < end.getAsLong() || !isByFencing(state)))
+        .filter(state ->
+            end.isPresent() && (state.at().offset() < end.getAsLong() || !isByFencing(state)))
         .findFirst();
   }
 
@@ -384,19 +380,17 @@ public final class Leadership {
   private boolean isByFencing(PartitionEvent change) {
     return change.replicas().stream()
         .flatMap(node -> metadata.brokerEvents(node).stream())
-        .anyMatch(
-            event ->
-                event.kind() == BrokerEvent.Kind.FENCED
-                    && event.at().timestampMs() == change.timestampMs());
+        .anyMatch(event ->
+            event.kind() == BrokerEvent.Kind.FENCED
+                && event.at().timestampMs() == change.timestampMs());
   }
 
   /** Whether a broker has served since an event, and so may have truncated its log. */
   boolean hasRunSince(int nodeId, PartitionEvent event) {
     return metadata.brokerEvents(nodeId).stream()
         .reduce((earlier, later) -> later)
-        .map(
-            last ->
-                last.kind() != BrokerEvent.Kind.FENCED || last.at().offset() > event.at().offset())
+        .map(last ->
+            last.kind() != BrokerEvent.Kind.FENCED || last.at().offset() > event.at().offset())
         .orElse(true);
   }
 

@@ -229,11 +229,10 @@ public final class Lineage {
         && !sharesLaterEpoch(r, newest)
         && !hidesParting(newest, r)
         && conflicts(r, newest)
-            .noneMatch(
-                conflict ->
-                    conflict.offset() == partedAt[r][newest]
-                        && conflict.epoch() >= 0
-                        && conflict.epoch() == conflict.otherEpoch());
+            .noneMatch(conflict ->
+                conflict.offset() == partedAt[r][newest]
+                    && conflict.epoch() >= 0
+                    && conflict.epoch() == conflict.otherEpoch());
   }
 
   /**
@@ -275,9 +274,8 @@ public final class Lineage {
   private boolean sharesLaterEpoch(int r, int leader) {
     Replica replica = replicas.get(r);
     return replica.leaderEpochs().entries().stream()
-        .filter(
-            entry ->
-                entry.startOffset() > partedAt[r][leader] && replica.covers(entry.startOffset()))
+        .filter(entry ->
+            entry.startOffset() > partedAt[r][leader] && replica.covers(entry.startOffset()))
         .anyMatch(replicas.get(leader).leaderEpochs().entries()::contains);
   }
 
@@ -322,10 +320,9 @@ public final class Lineage {
   private Stream<Conflicts.Conflict> conflicts(int p, int q) {
     return survey.conflicts.listed().stream()
         .filter(conflict -> !conflict.isHeaderOnly() && !altered.containsKey(conflict.offset()))
-        .filter(
-            conflict ->
-                (conflict.replica() == p && conflict.other() == q)
-                    || (conflict.replica() == q && conflict.other() == p));
+        .filter(conflict ->
+            (conflict.replica() == p && conflict.other() == q)
+                || (conflict.replica() == q && conflict.other() == p));
   }
 
   /**
@@ -335,11 +332,10 @@ public final class Lineage {
   private long olderFrom(int p, int q) throws IOException {
     long byConflict =
         conflicts(p, q)
-            .filter(
-                conflict ->
-                    conflict.replica() == p
-                        ? conflict.epoch() < conflict.otherEpoch()
-                        : conflict.otherEpoch() < conflict.epoch())
+            .filter(conflict ->
+                conflict.replica() == p
+                    ? conflict.epoch() < conflict.otherEpoch()
+                    : conflict.otherEpoch() < conflict.epoch())
             .mapToLong(Conflicts.Conflict::offset)
             .min()
             .orElse(NOWHERE);

@@ -92,10 +92,8 @@ public final class Outages {
   private boolean seemsAwayAfterLastLine(int r) {
     return context
         .loggedAbsences(r)
-        .filter(
-            lines ->
-                logged.endsEarly()
-                    || !traces.get(r).areExplained(lines.unseenFromOffset() - 1, lines))
+        .filter(lines ->
+            logged.endsEarly() || !traces.get(r).areExplained(lines.unseenFromOffset() - 1, lines))
         .isPresent();
   }
 
@@ -113,11 +111,9 @@ public final class Outages {
         isOutAtLastLine ? !context.isBehind(replica) : seemsAwayAfterLastLine(replica);
     return (mayBeLater && missing.areIn(Math.max(fromOffset, lines.unseenFromOffset()), endOffset))
         || lines.undated().stream()
-            .anyMatch(
-                range ->
-                    missing.areIn(
-                        Math.max(fromOffset, range.first()),
-                        Math.min(endOffset, range.last() + 1)));
+            .anyMatch(range ->
+                missing.areIn(
+                    Math.max(fromOffset, range.first()), Math.min(endOffset, range.last() + 1)));
   }
 
   /**
@@ -245,13 +241,12 @@ public final class Outages {
       List<Integer> node = context.nodeIds(List.of(r));
       return observed()
           .filter(past -> !node.isEmpty())
-          .map(
-              past ->
-                  !past.allowsMiss(node, List.of())
-                      ? Presence.IN_SYNC
-                      : context.observations().wasSeenAway(node.get(0), lowestOffset, epoch)
-                          ? Presence.AWAY
-                          : Presence.UNKNOWN);
+          .map(past ->
+              !past.allowsMiss(node, List.of())
+                  ? Presence.IN_SYNC
+                  : context.observations().wasSeenAway(node.get(0), lowestOffset, epoch)
+                      ? Presence.AWAY
+                      : Presence.UNKNOWN);
     }
 
     private Optional<ObservedPast> observed() {
@@ -340,10 +335,8 @@ public final class Outages {
           && shows(AbsenceKind.LOSS_POSSIBLE, suspects, others)
           && !shows(AbsenceKind.MORE_THAN_A_RESTART, suspects, others)
           && suspects.stream()
-              .anyMatch(
-                  r ->
-                      !wasAwayInTransaction(r)
-                          || !mayBeMissedUnseen(r, lowestOffset, Long.MAX_VALUE));
+              .anyMatch(r ->
+                  !wasAwayInTransaction(r) || !mayBeMissedUnseen(r, lowestOffset, Long.MAX_VALUE));
     }
 
     /**
@@ -362,12 +355,11 @@ public final class Outages {
     private boolean wasOnlyRestarted(int replica) {
       return isr.nodes(List.of(replica)).stream()
           .flatMap(node -> context.cluster().absences(node).stream())
-          .allMatch(
-              each ->
-                  !each.isMadeAnew()
-                      && each.isShorterThan(
-                          DeleteRetention.LONGEST_RESTART_MS
-                              + context.cluster().leadership().leaderlessMs(each)));
+          .allMatch(each ->
+              !each.isMadeAnew()
+                  && each.isShorterThan(
+                      DeleteRetention.LONGEST_RESTART_MS
+                          + context.cluster().leadership().leaderlessMs(each)));
     }
 
     /** Whether an outage is neither ruled out nor shown, not even a short one. */
@@ -415,11 +407,10 @@ public final class Outages {
       return isr.nodes(List.of(replica)).stream()
           .flatMap(node -> context.cluster().absences(node).stream())
           .filter(ClusterWord.Absence::isOver)
-          .filter(
-              each ->
-                  each.isMadeAnew()
-                      || (retention.during(each).isCertain()
-                          && each.lengthMs() >= retention.during(each).ms()))
+          .filter(each ->
+              each.isMadeAnew()
+                  || (retention.during(each).isCertain()
+                      && each.lengthMs() >= retention.during(each).ms()))
           .filter(each -> isr.cleanable().mayBeReached(lowestOffset, each.untilMs()))
           .toList();
     }
@@ -434,30 +425,26 @@ public final class Outages {
           .filter(each -> each.untilMs() != null || context.isBehind(replica))
           .filter(
               each -> missing.areIn(Math.max(lowestOffset, each.firstOffset()), each.endOffset()))
-          .filter(
-              each ->
-                  each.isMadeAnew()
-                      || !each.isWhole()
-                      || each.untilMs() - each.fromMs()
-                          >= isr.kinds()
-                              .between(
-                                  context.cluster().deleteRetention(),
-                                  each.fromMs(),
-                                  each.untilMs())
-                              .provenMs())
+          .filter(each ->
+              each.isMadeAnew()
+                  || !each.isWhole()
+                  || each.untilMs() - each.fromMs()
+                      >= isr.kinds()
+                          .between(
+                              context.cluster().deleteRetention(), each.fromMs(), each.untilMs())
+                          .provenMs())
           .toList();
     }
 
     private Optional<Presence> byStatement(int r) {
       return stated
           .get(r)
-          .map(
-              outages ->
-                  outages.stream()
-                          .anyMatch(
-                              each -> cleanableAsStated.mayBeReached(lowestOffset, each.untilMs()))
-                      ? Presence.AWAY
-                      : Presence.IN_SYNC);
+          .map(outages ->
+              outages.stream()
+                      .anyMatch(
+                          each -> cleanableAsStated.mayBeReached(lowestOffset, each.untilMs()))
+                  ? Presence.AWAY
+                  : Presence.IN_SYNC);
     }
 
     /** Empty if it shows no outage, and does not cover all the time. */

@@ -59,11 +59,10 @@ public record PartitionContext(
     return replicas
             .get(replica)
             .nodeId()
-            .map(
-                node ->
-                    cluster.absences(node).stream()
-                        .filter(absence -> absence.isOver() || isBehind)
-                        .count())
+            .map(node ->
+                cluster.absences(node).stream()
+                    .filter(absence -> absence.isOver() || isBehind)
+                    .count())
             .orElse(0L)
         > 1;
   }
@@ -151,15 +150,11 @@ public record PartitionContext(
     Replica replica = replicas.get(r);
     return statement
         .outages()
-        .filter(
-            all ->
-                replica.nodeId().isPresent()
-                    || all.stream().noneMatch(OperatorStatement.Outage::isByNodeId))
-        .map(
-            all ->
-                all.stream()
-                    .filter(outage -> outage.isOf(replica.name(), replica.nodeId()))
-                    .toList());
+        .filter(all ->
+            replica.nodeId().isPresent()
+                || all.stream().noneMatch(OperatorStatement.Outage::isByNodeId))
+        .map(all ->
+            all.stream().filter(outage -> outage.isOf(replica.name(), replica.nodeId())).toList());
   }
 
   /**
@@ -187,12 +182,11 @@ public record PartitionContext(
   public boolean isUncleanElectionSetTo(boolean value) {
     List<Boolean> known =
         replicas.stream()
-            .flatMap(
-                replica ->
-                    cluster
-                        .configuration()
-                        .history(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE, replica.nodeId())
-                        .stream())
+            .flatMap(replica ->
+                cluster
+                    .configuration()
+                    .history(ConfigKey.UNCLEAN_LEADER_ELECTION_ENABLE, replica.nodeId())
+                    .stream())
             .map(TopicConfiguration.InForce::value)
             .filter(ConfigValue::isKnown)
             .map(ConfigValue::asBoolean)
@@ -293,14 +287,10 @@ public record PartitionContext(
         .flatMap(event -> event.replicas().stream())
         .distinct()
         .filter(node -> !replicas.get(but).nodeId().equals(Optional.of(node)))
-        .anyMatch(
-            node ->
-                cluster.absences(node).stream()
-                    .anyMatch(
-                        absence ->
-                            absence.isOver()
-                                ? retention.mayBeLong(absence)
-                                : behind.contains(node)));
+        .anyMatch(node ->
+            cluster.absences(node).stream()
+                .anyMatch(absence ->
+                    absence.isOver() ? retention.mayBeLong(absence) : behind.contains(node)));
   }
 
   /**

@@ -60,10 +60,8 @@ public record PartitionEvidence(
   public Outages outages() {
     return details
         .map(Details::outages)
-        .orElseGet(
-            () ->
-                new Outages(
-                    context, transactions.ledger(), new RecordGaps(Long.MAX_VALUE, 0), survey));
+        .orElseGet(() ->
+            new Outages(context, transactions.ledger(), new RecordGaps(Long.MAX_VALUE, 0), survey));
   }
 
   /** One more pass, if there is anything to ask. */

@@ -81,11 +81,10 @@ public final class PartitionTransactions implements Outcomes {
     this.lostOnAll = lostOnAll;
     aborted =
         replicas.stream()
-            .map(
-                replica ->
-                    new ByProducer<>(
-                        LazyList.map(replica.abortedTransactions(), Replica.AbortedIn::entry),
-                        AbortedTxn::producerId))
+            .map(replica ->
+                new ByProducer<>(
+                    LazyList.map(replica.abortedTransactions(), Replica.AbortedIn::entry),
+                    AbortedTxn::producerId))
             .toList();
     MarkerJudge judge =
         new MarkerJudge(
@@ -379,12 +378,11 @@ public final class PartitionTransactions implements Outcomes {
    */
   public Optional<ProducerEvent.Kind> outcomeAfterCatchUp(int replica, TransactionPart part) {
     return ownOutcome(replica, part)
-        .or(
-            () ->
-                ledger
-                    .stillToDecideOn(replica, part)
-                    .filter(event -> catchUp.hasSource(replica, part, event.firstOffset() - 1))
-                    .map(ProducerEvent::kind));
+        .or(() ->
+            ledger
+                .stillToDecideOn(replica, part)
+                .filter(event -> catchUp.hasSource(replica, part, event.firstOffset() - 1))
+                .map(ProducerEvent::kind));
   }
 
   /** Whether a replica that is behind may lose the data of a part with the catching up. */

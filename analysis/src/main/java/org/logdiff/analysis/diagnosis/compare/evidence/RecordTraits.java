@@ -85,12 +85,10 @@ final class RecordTraits {
                 runs.bounds(),
                 segmentsAround(rangeBounds))
             .flatMapToLong(each -> each)
-            .flatMap(
-                bound ->
-                    LongStream.concat(
-                        LongStream.of(bound),
-                        gaps.lastBelow(bound, GAPS_ASKED_FOR).stream()
-                            .mapToLong(OffsetRange::first)))
+            .flatMap(bound ->
+                LongStream.concat(
+                    LongStream.of(bound),
+                    gaps.lastBelow(bound, GAPS_ASKED_FOR).stream().mapToLong(OffsetRange::first)))
             .sorted()
             .distinct()
             .toArray();
@@ -134,16 +132,13 @@ final class RecordTraits {
     return IntStream.range(0, replicas.size())
         .filter(r -> !ranges.get(r).unknown().isEmpty())
         .mapToObj(replicas::get)
-        .flatMapToLong(
-            replica ->
-                LongStream.of(offsets)
-                    .mapToInt(replica::segmentOf)
-                    .flatMap(
-                        segment ->
-                            IntStream.range(
-                                Math.max(0, segment - 1),
-                                Math.min(replica.segments().size(), segment + 2)))
-                    .mapToLong(segment -> replica.segments().get(segment).baseOffset()));
+        .flatMapToLong(replica ->
+            LongStream.of(offsets)
+                .mapToInt(replica::segmentOf)
+                .flatMap(segment ->
+                    IntStream.range(
+                        Math.max(0, segment - 1), Math.min(replica.segments().size(), segment + 2)))
+                .mapToLong(segment -> replica.segments().get(segment).baseOffset()));
   }
 
   /**

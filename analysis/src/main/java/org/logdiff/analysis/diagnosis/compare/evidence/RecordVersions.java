@@ -46,9 +46,8 @@ public record RecordVersions(long offset, List<List<String>> holders, Difference
     Map<Version, List<String>> holders = new LinkedHashMap<>();
     for (Replica replica : replicas) {
       read(replica, offset)
-          .ifPresent(
-              version ->
-                  holders.computeIfAbsent(version, any -> new ArrayList<>()).add(replica.name()));
+          .ifPresent(version ->
+              holders.computeIfAbsent(version, any -> new ArrayList<>()).add(replica.name()));
     }
     List<Version> versions = List.copyOf(holders.keySet());
     return new RecordVersions(

@@ -98,10 +98,9 @@ final class RestartTraces {
 
   private boolean stoppedBeforeGapAbove(long offset) {
     return stops.stream()
-        .anyMatch(
-            stop ->
-                stop.offset() > offset
-                    && !gaps.within(stop.offset(), replica.logEndOffset() - 1, 1).isEmpty());
+        .anyMatch(stop ->
+            stop.offset() > offset
+                && !gaps.within(stop.offset(), replica.logEndOffset() - 1, 1).isEmpty());
   }
 
   /**
@@ -113,11 +112,10 @@ final class RestartTraces {
         || stops.stream()
             .flatMap(stop -> stop.state().producerEntries().stream())
             .filter(entry -> entry.hasOpenTransaction() && entry.lastOffset() > offset)
-            .anyMatch(
-                entry ->
-                    ledger
-                        .partOf(entry.producerId(), entry.currentTxnFirstOffset())
-                        .filter(part -> ledger.hasRecords(number, part))
-                        .isEmpty());
+            .anyMatch(entry ->
+                ledger
+                    .partOf(entry.producerId(), entry.currentTxnFirstOffset())
+                    .filter(part -> ledger.hasRecords(number, part))
+                    .isEmpty());
   }
 }

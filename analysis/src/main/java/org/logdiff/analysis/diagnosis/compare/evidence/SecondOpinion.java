@@ -54,10 +54,9 @@ public final class SecondOpinion implements CoordinatorWord {
     int known = answers.size() + provenByOrder.size();
     List<TransactionPart> open =
         parts.stream()
-            .filter(
-                part ->
-                    part.outcome() == Outcomes.Outcome.UNPROVEN
-                        || part.outcome() == Outcomes.Outcome.OPEN)
+            .filter(part ->
+                part.outcome() == Outcomes.Outcome.UNPROVEN
+                    || part.outcome() == Outcomes.Outcome.OPEN)
             .collect(Collectors.toCollection(ArrayList::new));
     align(open);
     open.removeIf(
@@ -97,11 +96,10 @@ public final class SecondOpinion implements CoordinatorWord {
   public void prepare(List<Question> coming) {
     siblings.prepare(
         coming.stream()
-            .filter(
-                each ->
-                    decision(each.producerId(), each.epoch(), each.lastMs(), each.lastMs())
-                        .filter(SecondOpinion::isProof)
-                        .isEmpty())
+            .filter(each ->
+                decision(each.producerId(), each.epoch(), each.lastMs(), each.lastMs())
+                    .filter(SecondOpinion::isProof)
+                    .isEmpty())
             .limit(Math.max(0, MOST_QUESTIONS - questions))
             .toList());
   }

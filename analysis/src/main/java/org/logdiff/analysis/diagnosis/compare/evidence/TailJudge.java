@@ -71,9 +71,8 @@ public final class TailJudge {
     // What a replica lacks shows what it never acknowledged only if it has lost nothing.
     boolean mayHaveLostTail =
         leadership.returnsAfterCrashes(tailEpoch, laterEpoch).stream()
-            .anyMatch(
-                election ->
-                    onNode(holders, election.leader()).isEmpty() && !hasHolderOutlived(election));
+            .anyMatch(election ->
+                onNode(holders, election.leader()).isEmpty() && !hasHolderOutlived(election));
     return byIsr.committed() == TailFate.Committed.NO && mayHaveLostTail
         ? TailFate.LEADER_CRASHED
         : byIsr;
@@ -190,10 +189,9 @@ public final class TailJudge {
         && without.size() < led.size()
         && !mayHaveLedEmpty()
         && without.stream()
-            .allMatch(
-                state ->
-                    leadership.commitsNothingBelowMinIsr(state.leader())
-                        && state.isr().size() < leadership.minInSyncReplicasSince(state).orElse(0));
+            .allMatch(state ->
+                leadership.commitsNothingBelowMinIsr(state.leader())
+                    && state.isr().size() < leadership.minInSyncReplicasSince(state).orElse(0));
   }
 
   /**
@@ -207,10 +205,9 @@ public final class TailJudge {
     }
     return !leadership.hasRunSince(member, election)
         && onNode(replicas, member)
-            .filter(
-                replica ->
-                    (isStoredLater || replica.lastStop().isKnownClean())
-                        && replica.logEndOffset() <= partingOffset)
+            .filter(replica ->
+                (isStoredLater || replica.lastStop().isKnownClean())
+                    && replica.logEndOffset() <= partingOffset)
             .isPresent();
   }
 

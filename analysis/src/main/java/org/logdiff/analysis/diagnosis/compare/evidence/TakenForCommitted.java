@@ -73,9 +73,8 @@ final class TakenForCommitted {
     asked.forEach((producerId, list) -> gapsOf.put(producerId, OffsetRanges.of(list)));
     sequences = pass.of(gapsOf);
     lastHidden.replaceAll((pair, unknown) -> lastHidden(pair.getKey(), pair.getValue()));
-    lastHidden.forEach(
-        (pair, last) ->
-            highestHidden[pair.getValue()] = Math.max(highestHidden[pair.getValue()], last));
+    lastHidden.forEach((pair, last) ->
+        highestHidden[pair.getValue()] = Math.max(highestHidden[pair.getValue()], last));
   }
 
   /** Whether one of some parts {@link #isOn} a replica and {@link #hidesRecord} above an offset. */

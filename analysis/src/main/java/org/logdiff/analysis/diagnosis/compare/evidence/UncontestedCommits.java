@@ -113,10 +113,9 @@ public final class UncontestedCommits {
         || part.data().stream()
             .anyMatch(data -> hasAbortedEntry(data.firstOffset(), data.lastOffset()))
         || openInSnapshots.getOrDefault(part.producerId(), List.of()).stream()
-            .anyMatch(
-                open ->
-                    open.currentTxnFirstOffset() <= part.lastOffset()
-                        && open.lastOffset() >= part.lastOffset());
+            .anyMatch(open ->
+                open.currentTxnFirstOffset() <= part.lastOffset()
+                    && open.lastOffset() >= part.lastOffset());
   }
 
   private boolean hasAbortedEntry(long first, long last) {
@@ -143,11 +142,10 @@ public final class UncontestedCommits {
         part)) { // A record in the part's gaps may have superseded a value that one of its holders
       // lacks.
       return history.stream()
-          .anyMatch(
-              other ->
-                  other.offset() > record.offset()
-                      && other.offset() < part.nextOffset()
-                      && (part.holders() & ~other.mask()) != 0);
+          .anyMatch(other ->
+              other.offset() > record.offset()
+                  && other.offset() < part.nextOffset()
+                  && (part.holders() & ~other.mask()) != 0);
     }
     if (record.isTombstone()
         || !history.stream().allMatch(other -> fitsLostTombstone(record, other))) {

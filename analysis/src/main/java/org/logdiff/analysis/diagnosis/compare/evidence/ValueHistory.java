@@ -34,12 +34,10 @@ public final class ValueHistory {
             .toList();
     longAbsences =
         absences.stream()
-            .map(
-                own ->
-                    own.stream()
-                        .filter(
-                            each -> each.isMadeAnew() || cluster.deleteRetention().mayBeLong(each))
-                        .toList())
+            .map(own ->
+                own.stream()
+                    .filter(each -> each.isMadeAnew() || cluster.deleteRetention().mayBeLong(each))
+                    .toList())
             .toList();
     List<PartitionEvent> events = cluster.leadership().past();
     epochAfterDowntime =
@@ -94,11 +92,10 @@ public final class ValueHistory {
     }
     return absences.get(replica).stream()
         .filter(each -> each.isOver() && mayEndAfter(each, value))
-        .anyMatch(
-            each ->
-                each.isLeftBefore()
-                    || each.fromMs() <= value.timestamp()
-                    || longAbsences.get(replica).contains(each));
+        .anyMatch(each ->
+            each.isLeftBefore()
+                || each.fromMs() <= value.timestamp()
+                || longAbsences.get(replica).contains(each));
   }
 
   private static boolean mayEndAfter(ClusterWord.Absence absence, KeyRecord value) {

@@ -71,11 +71,10 @@ public final class AbsencesOfLoss {
 
     static Related among(List<Finding> findings) {
       Map<String, Set<Long>> offsets = new HashMap<>();
-      findings.forEach(
-          each ->
-              offsets
-                  .computeIfAbsent(each.replica(), any -> new HashSet<>())
-                  .add(FindingOffsets.of(each)));
+      findings.forEach(each ->
+          offsets
+              .computeIfAbsent(each.replica(), any -> new HashSet<>())
+              .add(FindingOffsets.of(each)));
       return (replica, offset) -> offsets.getOrDefault(replica, Set.of()).contains(offset);
     }
 
@@ -216,10 +215,8 @@ public final class AbsencesOfLoss {
     return outages.mayBeCopiedUnseen(r, offsets.get(0).first())
         && context.replicas().stream()
             .map(Replica::name)
-            .anyMatch(
-                other ->
-                    !other.equals(finding.replica())
-                        && related.has(other, FindingOffsets.of(finding)));
+            .anyMatch(other ->
+                !other.equals(finding.replica()) && related.has(other, FindingOffsets.of(finding)));
   }
 
   private static List<OffsetRange> possibleOffsets(Finding finding) {
@@ -242,10 +239,8 @@ public final class AbsencesOfLoss {
     return epoch >= 0
         && !absence.isLeftBefore()
         && context.cluster().leadership().events().stream()
-            .anyMatch(
-                event ->
-                    event.leaderEpoch() > epoch
-                        && isWellBefore(event.timestampMs(), absence.fromMs()));
+            .anyMatch(event ->
+                event.leaderEpoch() > epoch && isWellBefore(event.timestampMs(), absence.fromMs()));
   }
 
   /**
@@ -257,10 +252,9 @@ public final class AbsencesOfLoss {
     List<PartitionEvent> underLackingLeader = underLeadersThatMayLack(finding, r);
     return lateEnough(finding, r, offsets)
         .filter(own -> underLackingLeader.stream().anyMatch(event -> isDuring(event, own)))
-        .filter(
-            own ->
-                mayHaveFetched(r, own, offsets)
-                    || logged(r, own).filter(lines -> lines.returned() == null).isPresent());
+        .filter(own ->
+            mayHaveFetched(r, own, offsets)
+                || logged(r, own).filter(lines -> lines.returned() == null).isPresent());
   }
 
   /** Such a leader had an outage itself, or was out of the ISR under an earlier such leader. */
@@ -379,13 +373,11 @@ public final class AbsencesOfLoss {
     boolean isTrimmed =
         context.cluster().leadership().past().stream()
             .limit(1)
-            .anyMatch(
-                first ->
-                    first.kind() == PartitionEvent.Kind.SNAPSHOT && first.timestampMs() > latestMs);
+            .anyMatch(first ->
+                first.kind() == PartitionEvent.Kind.SNAPSHOT && first.timestampMs() > latestMs);
     return since.stream()
-        .filter(
-            absence ->
-                !isTrimmed || absence.isLeftBefore() || absence.isMadeAnew() || !absence.isOver())
+        .filter(absence ->
+            !isTrimmed || absence.isLeftBefore() || absence.isMadeAnew() || !absence.isOver())
         .limit(TOLD)
         .toList();
   }
@@ -414,13 +406,12 @@ public final class AbsencesOfLoss {
                 .orElse(0);
     long restartMs = Math.min(DeleteRetention.LONGEST_RESTART_MS, longestMs / RESTARTS_IN_OUTAGE);
     return absences.stream()
-        .filter(
-            each ->
-                each.isMadeAnew()
-                    || retention.isProbablyLong(each)
-                    || !(retention.rulesOut(each)
-                        || each.isShorterThan(
-                            restartMs + context.cluster().leadership().leaderlessMs(each))))
+        .filter(each ->
+            each.isMadeAnew()
+                || retention.isProbablyLong(each)
+                || !(retention.rulesOut(each)
+                    || each.isShorterThan(
+                        restartMs + context.cluster().leadership().leaderlessMs(each))))
         .toList();
   }
 
@@ -434,12 +425,11 @@ public final class AbsencesOfLoss {
     int node = context.replicas().get(r).nodeId().orElseThrow();
     return logged(r, absence)
         .map(lines -> LoggedSteps.mayHold(lines, offsets))
-        .orElseGet(
-            () ->
-                offsets.isEmpty()
-                    || !absence.isOver()
-                    || offsets.get(offsets.size() - 1).last()
-                        >= outages.firstFetchedOffset(node, absence.fromMs(), absence.untilMs()));
+        .orElseGet(() ->
+            offsets.isEmpty()
+                || !absence.isOver()
+                || offsets.get(offsets.size() - 1).last()
+                    >= outages.firstFetchedOffset(node, absence.fromMs(), absence.untilMs()));
   }
 
   /** Not those that were over before the leader epoch of the first candidate offset began. */
@@ -453,22 +443,19 @@ public final class AbsencesOfLoss {
         .map(node -> absences(node, finding, r))
         .orElse(List.of())
         .stream()
-        .filter(
-            absence ->
-                absence.isOver()
-                    ? !KindMeaning.of(finding).isOfReplicaBehind()
-                        && (absence.isBackLater() || absence.untilMs() > electedMs)
-                    : context.isBehind(r));
+        .filter(absence ->
+            absence.isOver()
+                ? !KindMeaning.of(finding).isOfReplicaBehind()
+                    && (absence.isBackLater() || absence.untilMs() > electedMs)
+                : context.isBehind(r));
   }
 
   /** The same absence in the brokers' text logs, which know its offsets. */
   private Optional<LoggedAbsence> logged(int r, ClusterWord.Absence absence) {
     return context.loggedAbsences(r).stream()
         .flatMap(lines -> lines.dated().stream())
-        .filter(
-            each ->
-                each.fromMs() == absence.fromMs()
-                    && Objects.equals(each.untilMs(), absence.untilMs()))
+        .filter(each ->
+            each.fromMs() == absence.fromMs() && Objects.equals(each.untilMs(), absence.untilMs()))
         .findFirst();
   }
 

@@ -64,10 +64,9 @@ record AlteredRecords(PartitionContext context) {
 
   private String likelyCause() {
     return context.replicas().stream()
-            .anyMatch(
-                each ->
-                    each.cleanedTo().isPresent()
-                        || context.cluster().configuration().last(each.nodeId()).mayBeCompacted())
+            .anyMatch(each ->
+                each.cleanedTo().isPresent()
+                    || context.cluster().configuration().last(each.nodeId()).mayBeCompacted())
         ? "The likely cause is damage that the cleaner has rewritten with a valid checksum"
         : "The likely cause is damage that a tool has rewritten with a valid checksum";
   }

@@ -53,9 +53,8 @@ record Alternatives(PartitionContext context) {
     return alternatives.size() == 1
         ? List.of()
         : alternatives.stream()
-            .map(
-                alternative ->
-                    own.equals(alternative.replica()) ? alternative.on(null) : alternative)
+            .map(alternative ->
+                own.equals(alternative.replica()) ? alternative.on(null) : alternative)
             .distinct()
             .toList();
   }
@@ -63,13 +62,12 @@ record Alternatives(PartitionContext context) {
   /** The causes of a disputed value, each with the name of its replica. */
   List<Reading> ofAll(List<PossibleCauses> explanations) {
     return explanations.stream()
-        .flatMap(
-            each ->
-                Stream.concat(
-                    ofCopy(each).stream(),
-                    each.causes().stream()
-                        .sorted(Comparator.comparingInt(this::rank))
-                        .map(cause -> words(each.difference(), cause).alternative())))
+        .flatMap(each ->
+            Stream.concat(
+                ofCopy(each).stream(),
+                each.causes().stream()
+                    .sorted(Comparator.comparingInt(this::rank))
+                    .map(cause -> words(each.difference(), cause).alternative())))
         .distinct()
         .toList();
   }
@@ -92,12 +90,11 @@ record Alternatives(PartitionContext context) {
         .map(cause -> context.replicas().get(cause.replica()))
         .filter(replica -> !replica.copy().wasSeenRunning())
         .findFirst()
-        .map(
-            replica ->
-                new Reading(
-                    FindingKind.MISSING_SEGMENT,
-                    replica.name(),
-                    List.of("a segment was left out of the copy")));
+        .map(replica ->
+            new Reading(
+                FindingKind.MISSING_SEGMENT,
+                replica.name(),
+                List.of("a segment was left out of the copy")));
   }
 
   /** A lost value comes first, unless the topic's settings speak against its cause. */

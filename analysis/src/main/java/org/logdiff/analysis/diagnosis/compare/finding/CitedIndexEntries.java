@@ -47,12 +47,10 @@ final class CitedIndexEntries {
   /** If the records are gone, the marker's lowest possible offset stands for them. */
   private static Optional<OffsetRange> openOffsets(Finding finding) {
     return LossDetail.recordsOf(finding)
-        .or(
-            () ->
-                LossDetail.Offsets.possibleFor(finding)
-                    .map(
-                        possible ->
-                            new OffsetRange(possible.span().first(), possible.span().first())));
+        .or(() ->
+            LossDetail.Offsets.possibleFor(finding)
+                .map(
+                    possible -> new OffsetRange(possible.span().first(), possible.span().first())));
   }
 
   private ComparedIndexes indexes() {

@@ -104,11 +104,10 @@ final class DamageFindings {
                         isTorn)))
         .among(null, blocking.stream().toList())
         .detail(
-            FindingDetail.of(
-                it -> {
-                  it.files.doSegmentsOverlap = overlap.isPresent();
-                  it.files.blocksFollower = blocking.isPresent();
-                }))
+            FindingDetail.of(it -> {
+              it.files.doSegmentsOverlap = overlap.isPresent();
+              it.files.blocksFollower = blocking.isPresent();
+            }))
         .reasoning(steps)
         .effects(
             List.of(
@@ -151,12 +150,11 @@ final class DamageFindings {
             .orElse(first);
     return context.replicas().stream()
         .filter(other -> other != damaged)
-        .flatMap(
-            other -> {
-              long lastNeeded = Math.min(last, endToFetch(damaged, other) - 1);
-              return Stream.of(lastNeeded)
-                  .filter(offset -> offset >= Math.max(first, other.logEndOffset()));
-            })
+        .flatMap(other -> {
+          long lastNeeded = Math.min(last, endToFetch(damaged, other) - 1);
+          return Stream.of(lastNeeded)
+              .filter(offset -> offset >= Math.max(first, other.logEndOffset()));
+        })
         .max(Long::compare)
         .map(offset -> new OffsetRange(first, offset));
   }
@@ -180,12 +178,11 @@ final class DamageFindings {
   private static List<Reading> ifCutShort(EvidenceView view, DifferenceScan.DamagedSpan span) {
     Damage damage = span.damage();
     return CutShort.of(view, span.file(), damage, damage.position(), damage.length())
-        .map(
-            cut ->
-                List.of(
-                    new Reading(
-                        FindingKind.DAMAGED_BATCH,
-                        List.of("the broker's file has " + cut.sizeBytes() + " bytes too"))))
+        .map(cut ->
+            List.of(
+                new Reading(
+                    FindingKind.DAMAGED_BATCH,
+                    List.of("the broker's file has " + cut.sizeBytes() + " bytes too"))))
         .orElse(List.of());
   }
 

@@ -85,16 +85,15 @@ final class DisputedValues {
                 .next(offset)
                 .toPicture())
         .build()
-        .withDetail(
-            it -> {
-              it.blame = noCauseFits(dispute) ? Blame.NO_CAUSE_FITS : Blame.MOST_LIKELY_CAUSE;
-              if (count != null) {
-                it.key =
-                    count.isProbablyNotDeleted()
-                        ? KeyFact.PROBABLY_NOT_DELETED
-                        : KeyFact.TOO_FEW_OFFSETS;
-              }
-            });
+        .withDetail(it -> {
+          it.blame = noCauseFits(dispute) ? Blame.NO_CAUSE_FITS : Blame.MOST_LIKELY_CAUSE;
+          if (count != null) {
+            it.key =
+                count.isProbablyNotDeleted()
+                    ? KeyFact.PROBABLY_NOT_DELETED
+                    : KeyFact.TOO_FEW_OFFSETS;
+          }
+        });
   }
 
   private static String inWords(OffsetShortage shortage) {
@@ -115,9 +114,8 @@ final class DisputedValues {
 
   private static boolean isSkipLikely(PossibleCauses dispute) {
     return dispute.causes().stream()
-        .anyMatch(
-            cause ->
-                cause.event() instanceof SkippedTombstone.Event skip && !skip.needsSmallerMap());
+        .anyMatch(cause ->
+            cause.event() instanceof SkippedTombstone.Event skip && !skip.needsSmallerMap());
   }
 
   private static String whyOpen(PossibleCauses dispute) {

@@ -59,11 +59,10 @@ final class EarlierRetention {
     this.topic = topic;
     this.newestMs = newestMs;
     now = topic.last(replica.nodeId());
-    KEYS.forEach(
-        key ->
-            topic.history(key, replica.nodeId()).stream()
-                .skip(1)
-                .forEach(each -> changesMs.add(each.fromMs())));
+    KEYS.forEach(key ->
+        topic.history(key, replica.nodeId()).stream()
+            .skip(1)
+            .forEach(each -> changesMs.add(each.fromMs())));
   }
 
   /** Lasting settings under which the records could go, or else the latest purge. */

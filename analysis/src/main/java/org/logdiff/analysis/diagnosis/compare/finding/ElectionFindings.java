@@ -46,11 +46,10 @@ public record ElectionFindings(
                   .toList())
           .filter(loss -> others.stream().noneMatch(other -> explains(other, loss)))
           .stream()
-          .flatMap(
-              loss ->
-                  loss.stake() == ElectionForecast.Stake.UNCOMMITTED
-                      ? loss.holders().stream().map(holder -> tail(holder, loss))
-                      : ofStart(node, loss).stream())
+          .flatMap(loss ->
+              loss.stake() == ElectionForecast.Stake.UNCOMMITTED
+                  ? loss.holders().stream().map(holder -> tail(holder, loss))
+                  : ofStart(node, loss).stream())
           .forEach(finding -> found.putIfAbsent(finding.fingerprint(), finding));
     }
     return List.copyOf(found.values());
@@ -65,18 +64,16 @@ public record ElectionFindings(
                 .flatMap(node -> forecast.electionsAtStartOf(node, stopped).stream())
                 .filter(each -> each.way() == Election.Way.UNCLEAN)
                 .filter(each -> !forecast.isAfterCrash() || hasLostCommittedRecords(each.leader()))
-                .filter(
-                    each ->
-                        forecast.after(each).filter(loss -> isUncommitted(loss, others)).isEmpty())
+                .filter(each ->
+                    forecast.after(each).filter(loss -> isUncommitted(loss, others)).isEmpty())
                 .toList())
-        .map(
-            any ->
-                new NotExamined(
-                        null,
-                        "the next election",
-                        "unclean.leader.election.enable lets a short log win it. Run logdiff start before any broker starts",
-                        true)
-                    .withCause(NotExamined.Cause.START_ORDER));
+        .map(any ->
+            new NotExamined(
+                    null,
+                    "the next election",
+                    "unclean.leader.election.enable lets a short log win it. Run logdiff start before any broker starts",
+                    true)
+                .withCause(NotExamined.Cause.START_ORDER));
   }
 
   /**
@@ -93,14 +90,12 @@ public record ElectionFindings(
 
   private boolean isUncommitted(ElectionForecast.Truncation loss, List<Finding> others) {
     return loss.holders().stream()
-        .allMatch(
-            holder ->
-                others.stream()
-                    .anyMatch(
-                        each ->
-                            each.kind() == FindingKind.DIVERGED_TAIL
-                                && name(holder).equals(each.replica())
-                                && each.offset() <= loss.offsets().first()));
+        .allMatch(holder ->
+            others.stream()
+                .anyMatch(each ->
+                    each.kind() == FindingKind.DIVERGED_TAIL
+                        && name(holder).equals(each.replica())
+                        && each.offset() <= loss.offsets().first()));
   }
 
   private boolean explains(Finding other, ElectionForecast.Truncation loss) {
@@ -129,10 +124,9 @@ public record ElectionFindings(
     Replica replica = on(node);
     return ElectionHazard.of(loss, node, replica.directory(), this::name)
         .filter(any -> !forecast.isAfterCrash())
-        .flatMap(
-            hazard ->
-                new StartFindings(replica.name(), replica.nodeId(), partition)
-                    .of(replica.view(), hazard));
+        .flatMap(hazard ->
+            new StartFindings(replica.name(), replica.nodeId(), partition)
+                .of(replica.view(), hazard));
   }
 
   private Finding tail(int node, ElectionForecast.Truncation loss) {

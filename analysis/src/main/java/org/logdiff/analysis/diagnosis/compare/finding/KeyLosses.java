@@ -104,9 +104,8 @@ final class KeyLosses {
       for (KeyGroups.Range group : groups.all()) {
         addByLastRecord(group, sorted);
         divideByCauses(group, keyAt)
-            .forEach(
-                (causes, ranges) ->
-                    byCauses.computeIfAbsent(causes, any -> new ArrayList<>()).addAll(ranges));
+            .forEach((causes, ranges) ->
+                byCauses.computeIfAbsent(causes, any -> new ArrayList<>()).addAll(ranges));
       }
       for (Map.Entry<Causes, List<KeyGroups.Range>> same : byCauses.entrySet()) {
         if (!same.getKey().byDifference().isEmpty()) {

@@ -119,17 +119,16 @@ final class KeyView {
   }
 
   private void add(List<Effect> effects, String isolationLevel, Map<String, Integer> served) {
-    served.forEach(
-        (text, mask) -> {
-          int first = Integer.numberOfTrailingZeros(mask);
-          effects.add(
-              new Effect(
-                  context.names(mask),
-                  isolationLevel,
-                  text,
-                  context.nameList(mask),
-                  seen(last(first, "read_committed".equals(isolationLevel)), null)));
-        });
+    served.forEach((text, mask) -> {
+      int first = Integer.numberOfTrailingZeros(mask);
+      effects.add(
+          new Effect(
+              context.names(mask),
+              isolationLevel,
+              text,
+              context.nameList(mask),
+              seen(last(first, "read_committed".equals(isolationLevel)), null)));
+    });
   }
 
   static String text(KeyRecord record) {

@@ -167,11 +167,10 @@ final class LogStarts {
 
   private boolean isLackNoted(Replica replica) {
     return notes.stream()
-        .anyMatch(
-            note ->
-                replica.name().equals(note.replica())
-                    && note.has(NotExamined.Cause.ABSENT_OFFSETS)
-                    && note.leavesVerdictOpen());
+        .anyMatch(note ->
+            replica.name().equals(note.replica())
+                && note.has(NotExamined.Cause.ABSENT_OFFSETS)
+                && note.leavesVerdictOpen());
   }
 
   private RetentionOfStart retentionOf(Replica replica) {
@@ -338,9 +337,8 @@ final class LogStarts {
     }
     retention
         .assumedSettings()
-        .ifPresent(
-            settings ->
-                doubts.add("the brokers go by " + settings + ", which --config can confirm"));
+        .ifPresent(settings ->
+            doubts.add("the brokers go by " + settings + ", which --config can confirm"));
     return doubts;
   }
 }

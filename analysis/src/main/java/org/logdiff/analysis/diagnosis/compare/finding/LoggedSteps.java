@@ -82,9 +82,8 @@ final class LoggedSteps {
   static boolean mayHold(LoggedAbsence absence, List<OffsetRange> candidates) {
     return candidates.isEmpty()
         || candidates.stream()
-            .anyMatch(
-                range ->
-                    range.last() >= absence.firstOffset() && range.first() < absence.endOffset());
+            .anyMatch(range ->
+                range.last() >= absence.firstOffset() && range.first() < absence.endOffset());
   }
 
   private static void cite(LogLine line, String shows, List<FindingDetail.Citation> citations) {

@@ -45,13 +45,10 @@ final class LostBeginning {
     draft.removeNotes(
         draft.notExamined().stream()
             .filter(note -> note.has(NotExamined.Cause.ABSENT_OFFSETS))
-            .filter(
-                note ->
-                    replicas.stream()
-                        .anyMatch(
-                            each ->
-                                each.logStartOffset() == start
-                                    && each.name().equals(note.replica())))
+            .filter(note ->
+                replicas.stream()
+                    .anyMatch(each ->
+                        each.logStartOffset() == start && each.name().equals(note.replica())))
             .toList());
   }
 
@@ -91,17 +88,15 @@ final class LostBeginning {
   /** A further sentence if a follower has only just adopted the log start, and else nothing. */
   private static String leftovers(List<Replica> replicas, OffsetRange lost) {
     return replicas.stream()
-        .filter(
-            replica ->
-                replica.deletedLogs().stream()
-                    .flatMapToLong(
-                        log -> LogFileName.parse(log.getFileName().toString()).offset().stream())
-                    .anyMatch(lost::contains))
+        .filter(replica ->
+            replica.deletedLogs().stream()
+                .flatMapToLong(
+                    log -> LogFileName.parse(log.getFileName().toString()).offset().stream())
+                .anyMatch(lost::contains))
         .findFirst()
-        .map(
-            replica ->
-                ". Keep the .log.deleted files that %s has from that range, because a running broker erases them within a minute"
-                    .formatted(replica.name()))
+        .map(replica ->
+            ". Keep the .log.deleted files that %s has from that range, because a running broker erases them within a minute"
+                .formatted(replica.name()))
         .orElse("");
   }
 }

@@ -84,11 +84,10 @@ record LostSegmentReadings(PartitionEvidence evidence) {
     return !lateEnough.isEmpty()
         && !evidence.outages().mayBeMissedUnseen(r, part.lastOffset(), part.nextOffset())
         && lateEnough.stream()
-            .allMatch(
-                each ->
-                    !each.isLeftBefore()
-                        && !each.isMadeAnew()
-                        && completeMs < each.fromMs() - ClockSkew.ASSUMED_MS);
+            .allMatch(each ->
+                !each.isLeftBefore()
+                    && !each.isMadeAnew()
+                    && completeMs < each.fromMs() - ClockSkew.ASSUMED_MS);
   }
 
   /** A producer's timestamp that is too late only adds the lost segment to the causes. */

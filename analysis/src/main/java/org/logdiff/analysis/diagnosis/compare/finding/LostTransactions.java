@@ -61,11 +61,10 @@ public final class LostTransactions {
     Map<Boolean, List<Finding>> areOfMarker =
         examples.stream()
             .collect(
-                Collectors.partitioningBy(
-                    each ->
-                        KindTable.of(each).lack().isMarker()
-                            && each.key() == null
-                            && each.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS));
+                Collectors.partitioningBy(each ->
+                    KindTable.of(each).lack().isMarker()
+                        && each.key() == null
+                        && each.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS));
     List<Finding> findings = EachMarker.in(areOfMarker.get(true));
     ScanRequest.Listing listing = request.listing();
     Spool<Finding> complete =

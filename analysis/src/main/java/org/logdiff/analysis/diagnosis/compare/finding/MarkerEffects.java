@@ -100,9 +100,8 @@ final class MarkerEffects {
           && (isCommit.get()
               ? part.equals(key.partOf(value))
               : key.history.records().stream()
-                  .anyMatch(
-                      later ->
-                          later.offset() > value.offset() && part.equals(key.partOf(later))))) {
+                  .anyMatch(later ->
+                      later.offset() > value.offset() && part.equals(key.partOf(later))))) {
         offsets.add(value.offset());
       }
     }

@@ -211,18 +211,17 @@ public final class MarkerFindings {
         .picture(picture(part, loss.transaction().end().orElse(null), place.candidates().ranges()))
         .timeline(new Timeline(context).ofMarker(loss, place.offset()))
         .detail(
-            detail.with(
-                it -> {
-                  it.blame =
-                      PartitionTransactions.isProven(loss)
-                          ? Blame.EVERY_CAUSE
-                          : Blame.MOST_LIKELY_CAUSE;
-                  it.marker.mayBeLostWithoutLeader = mayBeLostWithoutLeader(part);
-                  it.marker.replacedBy =
-                      Lack.ofMarker(
-                          isReplacedOnAll(part, ProducerEvent.Kind.COMMIT),
-                          isReplacedOnAll(part, ProducerEvent.Kind.ABORT));
-                }))
+            detail.with(it -> {
+              it.blame =
+                  PartitionTransactions.isProven(loss)
+                      ? Blame.EVERY_CAUSE
+                      : Blame.MOST_LIKELY_CAUSE;
+              it.marker.mayBeLostWithoutLeader = mayBeLostWithoutLeader(part);
+              it.marker.replacedBy =
+                  Lack.ofMarker(
+                      isReplacedOnAll(part, ProducerEvent.Kind.COMMIT),
+                      isReplacedOnAll(part, ProducerEvent.Kind.ABORT));
+            }))
         .build();
   }
 
@@ -246,22 +245,18 @@ public final class MarkerFindings {
             LossDetail.among(place.possible())
                 .decidedAt(decidedMs)
                 .with(effects.removedValues(part, replica)))
-        .with(
-            it -> {
-              it.marker.isOutcomeOnlyLikely =
-                  isCommit(kind).isPresent()
-                      && part.outcome() == Outcomes.Outcome.UNPROVEN
-                      && decisions
-                          .of(part)
-                          .filter(each -> !each.isProvenByOlderRecord())
-                          .isPresent();
-              it.marker.servedAs =
-                  Lack.ofMarker(own == ProducerEvent.Kind.COMMIT, own == ProducerEvent.Kind.ABORT);
-              if (isNeeded) {
-                it.marker.needed =
-                    Lack.ofMarker(part.outcome() == Outcomes.Outcome.COMMITTED, isAborted);
-              }
-            });
+        .with(it -> {
+          it.marker.isOutcomeOnlyLikely =
+              isCommit(kind).isPresent()
+                  && part.outcome() == Outcomes.Outcome.UNPROVEN
+                  && decisions.of(part).filter(each -> !each.isProvenByOlderRecord()).isPresent();
+          it.marker.servedAs =
+              Lack.ofMarker(own == ProducerEvent.Kind.COMMIT, own == ProducerEvent.Kind.ABORT);
+          if (isNeeded) {
+            it.marker.needed =
+                Lack.ofMarker(part.outcome() == Outcomes.Outcome.COMMITTED, isAborted);
+          }
+        });
   }
 
   private boolean mayBeLostWithoutLeader(TransactionPart part) {
@@ -272,10 +267,9 @@ public final class MarkerFindings {
 
   private boolean isReplacedOnAll(TransactionPart part, ProducerEvent.Kind marker) {
     return IntStream.range(0, context.replicas().size())
-        .allMatch(
-            replica ->
-                transactions.ownOutcome(replica, part).equals(Optional.of(marker))
-                    && (lacking.getOrDefault(part.firstOffset(), 0) & 1 << replica) != 0);
+        .allMatch(replica ->
+            transactions.ownOutcome(replica, part).equals(Optional.of(marker))
+                && (lacking.getOrDefault(part.firstOffset(), 0) & 1 << replica) != 0);
   }
 
   /** Bugs can only have taken what the replica had received. */
@@ -462,13 +456,12 @@ public final class MarkerFindings {
     Pictures pictures = new Pictures(context);
     part.data().stream()
         .limit(4)
-        .forEach(
-            d ->
-                pictures.range(
-                    new OffsetRange(d.firstOffset(), d.lastOffset()),
-                    d.mask(),
-                    "data of the transaction",
-                    false));
+        .forEach(d ->
+            pictures.range(
+                new OffsetRange(d.firstOffset(), d.lastOffset()),
+                d.mask(),
+                "data of the transaction",
+                false));
     if (end != null) {
       pictures.record(
           end.offset(),

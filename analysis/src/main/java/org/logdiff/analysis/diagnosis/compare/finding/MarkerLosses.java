@@ -180,9 +180,8 @@ final class MarkerLosses {
         finding.timeline().stream().map(TimelineEntry::confidence).toList(),
         finding.effects().stream()
             .filter(each -> each.seen() != null)
-            .map(
-                each ->
-                    Arrays.asList(each.replicas(), each.seen().kind(), each.seen().isCommitted()))
+            .map(each ->
+                Arrays.asList(each.replicas(), each.seen().kind(), each.seen().isCommitted()))
             .collect(Collectors.toSet()));
   }
 
@@ -196,10 +195,8 @@ final class MarkerLosses {
     Stream.ofNullable(finding.offset()).forEach(all::add);
     finding
         .timeline()
-        .forEach(
-            each ->
-                all.add(each.fromMs())
-                    .add(Objects.requireNonNullElse(each.untilMs(), each.fromMs())));
+        .forEach(each ->
+            all.add(each.fromMs()).add(Objects.requireNonNullElse(each.untilMs(), each.fromMs())));
     LossDetail.Offsets.possibleFor(finding)
         .ifPresent(offsets -> all.add(offsets.span().first()).add(offsets.span().last()));
     return all.build().toArray();

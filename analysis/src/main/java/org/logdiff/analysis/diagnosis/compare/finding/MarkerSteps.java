@@ -127,15 +127,14 @@ final class MarkerSteps {
         : loss.transaction()
             .end()
             .flatMap(this::inDeleted)
-            .map(
-                found ->
-                    new Step(
-                        Confidence.OBSERVED,
-                        found.where()
-                            + " still has the marker at "
-                            + found.offset()
-                            + ", in a segment that awaits deletion",
-                        "section 6"));
+            .map(found ->
+                new Step(
+                    Confidence.OBSERVED,
+                    found.where()
+                        + " still has the marker at "
+                        + found.offset()
+                        + ", in a segment that awaits deletion",
+                    "section 6"));
   }
 
   /** Where the marker still is, if that is a deleted segment only. */
@@ -147,18 +146,17 @@ final class MarkerSteps {
     return transactions
         .ledger()
         .decidingOn(replica, part)
-        .map(
-            event ->
-                new Step(
-                    Confidence.OBSERVED,
-                    "on "
-                        + context.name(replica)
-                        + " the producer's next marker, the "
-                        + event.kind()
-                        + " at "
-                        + event.firstOffset()
-                        + ", ends it instead",
-                    "section 4"));
+        .map(event ->
+            new Step(
+                Confidence.OBSERVED,
+                "on "
+                    + context.name(replica)
+                    + " the producer's next marker, the "
+                    + event.kind()
+                    + " at "
+                    + event.firstOffset()
+                    + ", ends it instead",
+                "section 4"));
   }
 
   /** For a replica that is behind: what will decide a part there once it has caught up. */
@@ -166,17 +164,16 @@ final class MarkerSteps {
     return transactions
         .ledger()
         .stillToDecideOn(replica, part)
-        .map(
-            event ->
-                new Step(
-                    Confidence.DERIVED,
-                    "once "
-                        + context.name(replica)
-                        + " has caught up, the producer's next marker, the "
-                        + event.kind()
-                        + " at "
-                        + event.firstOffset()
-                        + ", ends it there instead",
-                    "section 4, 5.2 l"));
+        .map(event ->
+            new Step(
+                Confidence.DERIVED,
+                "once "
+                    + context.name(replica)
+                    + " has caught up, the producer's next marker, the "
+                    + event.kind()
+                    + " at "
+                    + event.firstOffset()
+                    + ", ends it there instead",
+                "section 4, 5.2 l"));
   }
 }

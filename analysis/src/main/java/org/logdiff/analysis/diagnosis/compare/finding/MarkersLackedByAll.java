@@ -30,14 +30,12 @@ record MarkersLackedByAll(InheritedLosses open, List<Replica> replicas, OpenOnAl
       return findings;
     }
     Map<OpenAtLogEnd, List<OffsetRange>> ended = new HashMap<>();
-    findings.forEach(
-        each ->
-            openOnAll(each)
-                .ifPresent(
-                    transaction ->
-                        ended
-                            .computeIfAbsent(transaction, any -> new ArrayList<>())
-                            .addAll(each.fault().records())));
+    findings.forEach(each ->
+        openOnAll(each)
+            .ifPresent(transaction ->
+                ended
+                    .computeIfAbsent(transaction, any -> new ArrayList<>())
+                    .addAll(each.fault().records())));
     Map<OpenAtLogEnd, Outlook> outlooks = new HashMap<>();
     ended
         .keySet()
@@ -47,9 +45,8 @@ record MarkersLackedByAll(InheritedLosses open, List<Replica> replicas, OpenOnAl
         findings,
         each ->
             openOnAll(each)
-                .map(
-                    transaction ->
-                        mark(each, transaction, ended.get(transaction), outlooks.get(transaction)))
+                .map(transaction ->
+                    mark(each, transaction, ended.get(transaction), outlooks.get(transaction)))
                 .orElse(each));
   }
 
@@ -66,22 +63,20 @@ record MarkersLackedByAll(InheritedLosses open, List<Replica> replicas, OpenOnAl
     return finding.withDetail(
         finding
             .detail()
-            .with(
-                it -> {
-                  it.open.isOnAllReplicas = true;
-                  it.open.joinsLaterTransaction |= hasLaterData || outlook.isJoined();
-                })
+            .with(it -> {
+              it.open.isOnAllReplicas = true;
+              it.open.joinsLaterTransaction |= hasLaterData || outlook.isJoined();
+            })
             .withTimeout(outlook.timeout().orElse(null)));
   }
 
   /** One stuck replica beside short copies shows nothing about the other replicas. */
   private Optional<OpenAtLogEnd> openOnAll(Finding finding) {
     return open.openOn(longest(), finding.producerId()).stream()
-        .filter(
-            each ->
-                isPartOf(each, finding)
-                    && onEach(each).count()
-                        >= Math.max(Math.min(2, replicas.size()), countReaching(each)))
+        .filter(each ->
+            isPartOf(each, finding)
+                && onEach(each).count()
+                    >= Math.max(Math.min(2, replicas.size()), countReaching(each)))
         .findAny();
   }
 

@@ -120,11 +120,10 @@ public final class MissingBeginnings {
   /** A value that another complete log has dropped may be one whose tombstone the holder missed. */
   private boolean isUndisputed(DifferingKeys.Key key, long offset) {
     return IntStream.range(0, context.replicas().size())
-        .noneMatch(
-            r ->
-                context.ranges().get(r).covers(offset)
-                    && !context.ranges().get(r).mayHide(offset, offset)
-                    && key.valueOffsets().get(r) < 0);
+        .noneMatch(r ->
+            context.ranges().get(r).covers(offset)
+                && !context.ranges().get(r).mayHide(offset, offset)
+                && key.valueOffsets().get(r) < 0);
   }
 
   private Finding finding(Gap gap, long keys) throws IOException {
@@ -154,14 +153,12 @@ public final class MissingBeginnings {
                 + ", no broker deletes all of these records yet",
             "5.5"));
     gap.earlier()
-        .ifPresent(
-            settings ->
-                steps.add(
-                    new Step(
-                        Confidence.OBSERVED,
-                        settings.inWords()
-                            + ", and each broker checks its retention at its own time",
-                        null)));
+        .ifPresent(settings ->
+            steps.add(
+                new Step(
+                    Confidence.OBSERVED,
+                    settings.inWords() + ", and each broker checks its retention at its own time",
+                    null)));
     steps.add(
         new Step(
             Confidence.DERIVED,

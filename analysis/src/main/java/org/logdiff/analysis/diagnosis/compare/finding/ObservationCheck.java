@@ -32,10 +32,9 @@ public final class ObservationCheck {
     List<Finding> findings = unaided.findings();
     return (OpenQuestion.isOpen(unaided)
             || findings.stream()
-                .anyMatch(
-                    finding ->
-                        finding.confidence() != Confidence.OBSERVED
-                            && blamesOneInSync(finding, evidence)))
+                .anyMatch(finding ->
+                    finding.confidence() != Confidence.OBSERVED
+                        && blamesOneInSync(finding, evidence)))
         && evidence.context().observations().history().isPresent()
         && findings.stream().noneMatch(finding -> isOlder(finding, evidence.context()));
   }
@@ -61,11 +60,10 @@ public final class ObservationCheck {
     Set<String> before = FurtherKeys.alsoIn(aided, unaided);
     return aided.stream().anyMatch(KindMeaning::asksWhoIsCorrect)
         && aided.stream()
-            .noneMatch(
-                finding ->
-                    (finding.kind() == FindingKind.UNEXPLAINED_LOSS
-                            && !before.contains(finding.fingerprint()))
-                        || blamesOneInSync(finding, evidence));
+            .noneMatch(finding ->
+                (finding.kind() == FindingKind.UNEXPLAINED_LOSS
+                        && !before.contains(finding.fingerprint()))
+                    || blamesOneInSync(finding, evidence));
   }
 
   /** Whether the logs show the offset of a missed record that is older than the observations. */
@@ -82,11 +80,9 @@ public final class ObservationCheck {
         && StatementCheck.isOfOutage(finding)
         && evidence.details().stream()
             .map(details -> details.outages().above(FindingOffsets.of(finding)))
-            .anyMatch(
-                miss ->
-                    IntStream.range(0, context.replicas().size())
-                        .anyMatch(
-                            r ->
-                                context.name(r).equals(finding.replica()) && miss.isSeenInSync(r)));
+            .anyMatch(miss ->
+                IntStream.range(0, context.replicas().size())
+                    .anyMatch(
+                        r -> context.name(r).equals(finding.replica()) && miss.isSeenInSync(r)));
   }
 }

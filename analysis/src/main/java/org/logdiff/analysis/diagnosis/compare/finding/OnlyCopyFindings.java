@@ -68,10 +68,9 @@ public final class OnlyCopyFindings {
         && now.value(ConfigKey.CLEANUP_POLICY).isKnown()
         && !now.isDeleted()
         && configuration.history(ConfigKey.CLEANUP_POLICY, replica.nodeId()).stream()
-            .anyMatch(
-                policy ->
-                    policy.fromMs() == Long.MIN_VALUE
-                        || policy.value().asPolicies().contains("delete"));
+            .anyMatch(policy ->
+                policy.fromMs() == Long.MIN_VALUE
+                    || policy.value().asPolicies().contains("delete"));
   }
 
   private Finding finding(Replica replica, OffsetRange range, long start) throws IOException {

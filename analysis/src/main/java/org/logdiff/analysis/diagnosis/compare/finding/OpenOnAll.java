@@ -178,10 +178,9 @@ public record OpenOnAll(
     Stream.concat(
             open.onlyUntilNextStart(replica).stream(),
             all.stream()
-                .filter(
-                    each ->
-                        each.firstOffset() < context.replicas().get(replica).logStartOffset()
-                            && open.isOpenOnAll(each)))
+                .filter(each ->
+                    each.firstOffset() < context.replicas().get(replica).logStartOffset()
+                        && open.isOpenOnAll(each)))
         .filter(each -> !isLost(each.producerId(), 0))
         .map(each -> outlookOf(each, replica))
         .filter(each -> each.lostOnAll().isEmpty() && each.waiting() != Outlook.Waiting.HELPS)
@@ -205,17 +204,15 @@ public record OpenOnAll(
   /** If compaction has removed a marker, the replicas may have missed tombstones with it. */
   private Stream<NotExamined> doubtsAboutCompaction() {
     return transactions.lostOnAll().stream()
-        .filter(
-            loss ->
-                loss.isHarmless() && loss.proof().assumesNoOtherReplica() && !context.areAllGiven())
+        .filter(loss ->
+            loss.isHarmless() && loss.proof().assumesNoOtherReplica() && !context.areAllGiven())
         .limit(1)
-        .map(
-            loss ->
-                new NotExamined(
-                    null,
-                    "why the replicas lack the marker after offset " + loss.offsets().last(),
-                    "if another replica compacted it away, these may have missed tombstones too. Give all replicas, with the metadata log or with the output of kafka-topics.sh --describe in --config",
-                    true));
+        .map(loss ->
+            new NotExamined(
+                null,
+                "why the replicas lack the marker after offset " + loss.offsets().last(),
+                "if another replica compacted it away, these may have missed tombstones too. Give all replicas, with the metadata log or with the output of kafka-topics.sh --describe in --config",
+                true));
   }
 
   List<NotExamined> doubtsAboutLostMarkers() {
@@ -240,10 +237,9 @@ public record OpenOnAll(
             .toList()) {
       List<Integer> holders =
           IntStream.range(0, context.replicas().size())
-              .filter(
-                  r ->
-                      open.openUntilNextStart(r, producerId).stream()
-                          .anyMatch(each -> !isLost(producerId, each.firstOffset())))
+              .filter(r ->
+                  open.openUntilNextStart(r, producerId).stream()
+                      .anyMatch(each -> !isLost(producerId, each.firstOffset())))
               .boxed()
               .sorted(Comparator.comparingLong(r -> -context.ranges().get(r).end()))
               .toList();
@@ -305,13 +301,9 @@ public record OpenOnAll(
 
   private List<Effect> effects(String verb, long offset) {
     return context.replicas().stream()
-        .map(
-            replica ->
-                new Effect(
-                    replica.name(),
-                    "read_committed",
-                    "the last stable offset " + verb + offset,
-                    null))
+        .map(replica ->
+            new Effect(
+                replica.name(), "read_committed", "the last stable offset " + verb + offset, null))
         .toList();
   }
 
@@ -341,9 +333,8 @@ public record OpenOnAll(
     return sinceMs >= 0
         && new BatchLocator()
             .holding(longest, longest.logEndOffset() - 1)
-            .filter(
-                last ->
-                    last.header().maxTimestamp() - sinceMs > InheritedLosses.LONGEST_TRANSACTION_MS)
+            .filter(last ->
+                last.header().maxTimestamp() - sinceMs > InheritedLosses.LONGEST_TRANSACTION_MS)
             .isPresent();
   }
 
@@ -465,10 +456,8 @@ public record OpenOnAll(
   /** Whether a replica has missed a marker for the producer's data from an offset on. */
   private boolean isLost(long producerId, long fromOffset) {
     return transactions.losses().stream()
-            .anyMatch(
-                loss ->
-                    loss.part().producerId() == producerId
-                        && loss.part().lastOffset() >= fromOffset)
+            .anyMatch(loss ->
+                loss.part().producerId() == producerId && loss.part().lastOffset() >= fromOffset)
         || open.losses().stream().anyMatch(loss -> loss.open().producerId() == producerId);
   }
 }

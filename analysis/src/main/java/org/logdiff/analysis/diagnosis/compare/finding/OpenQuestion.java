@@ -58,13 +58,10 @@ public final class OpenQuestion {
     lowestOffset = FindingOffsets.lowest(draft);
     alternatives =
         draft.findings().stream()
-            .flatMap(
-                finding ->
-                    finding.readings().stream()
-                        .filter(
-                            each ->
-                                each.replica() != null
-                                    && !each.replica().equals(finding.replica())))
+            .flatMap(finding ->
+                finding.readings().stream()
+                    .filter(each ->
+                        each.replica() != null && !each.replica().equals(finding.replica())))
             .toList();
     mayBeOfElection =
         has(FindingKind.POSSIBLY_COMMITTED_TAIL)
@@ -160,10 +157,9 @@ public final class OpenQuestion {
     Set<String> inDoubt =
         Stream.concat(
                 alternatives.stream()
-                    .filter(
-                        each ->
-                            isBy(each, LifeEvent.MISLED_CLEANER)
-                                || (isBy(each, LifeEvent.AWAY) && !mayBeOfElection))
+                    .filter(each ->
+                        isBy(each, LifeEvent.MISLED_CLEANER)
+                            || (isBy(each, LifeEvent.AWAY) && !mayBeOfElection))
                     .map(Reading::replica),
                 draft.notExamined().stream()
                     .filter(note -> note.has(NotExamined.Cause.UNKNOWN_OUTCOME))
@@ -172,13 +168,10 @@ public final class OpenQuestion {
     return context.statement().outages().isEmpty()
         && evidence.details().stream()
             .map(details -> details.outages().above(lowestOffset))
-            .anyMatch(
-                miss ->
-                    IntStream.range(0, context.replicas().size())
-                        .anyMatch(
-                            r ->
-                                inDoubt.contains(context.name(r))
-                                    && miss.provenAbsences(r).isEmpty()));
+            .anyMatch(miss ->
+                IntStream.range(0, context.replicas().size())
+                    .anyMatch(r ->
+                        inDoubt.contains(context.name(r)) && miss.provenAbsences(r).isEmpty()));
   }
 
   private boolean has(FindingKind kind) {

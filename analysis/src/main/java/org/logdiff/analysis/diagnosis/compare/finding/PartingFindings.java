@@ -160,11 +160,10 @@ public final class PartingFindings {
     Finding finding =
         builder(kind, parting, summary)
             .detail(
-                FindingDetail.of(
-                    it ->
-                        it.divergence =
-                            new DivergenceFacts(
-                                DivergenceFacts.Type.OTHER, doControllersKnow, keepsTail)))
+                FindingDetail.of(it ->
+                    it.divergence =
+                        new DivergenceFacts(
+                            DivergenceFacts.Type.OTHER, doControllersKnow, keepsTail)))
             .reasoning(steps)
             .effects(
                 List.of(

@@ -303,11 +303,10 @@ public final class PartitionFindings {
       if (ranges.get(damaged).unknown().isEmpty()
           || context.cluster().policy() != ClusterWord.Policy.COMPACTED
           || findings.stream()
-              .noneMatch(
-                  finding ->
-                      finding.kind() == FindingKind.DAMAGED_BATCH
-                          && !finding.mayBeOfIncompleteCopy()
-                          && name.equals(finding.replica()))) {
+              .noneMatch(finding ->
+                  finding.kind() == FindingKind.DAMAGED_BATCH
+                      && !finding.mayBeOfIncompleteCopy()
+                      && name.equals(finding.replica()))) {
         continue;
       }
       long from = ranges.get(damaged).unknown().get(0).first();
@@ -318,16 +317,15 @@ public final class PartitionFindings {
               .toList();
       if (others.stream().noneMatch(r -> context.receivedAllSince(r, from))
           && context.wasAnyAwayForLong(damaged)) {
-        others.forEach(
-            r ->
-                notes.add(
-                    new NotExamined(
-                        context.name(r),
-                        "whether it has missed a deletion from offset " + from + " on",
-                        "a replica was out of the ISR for longer than delete.retention.ms, and "
-                            + name
-                            + ", which could show it, is damaged there",
-                        true)));
+        others.forEach(r ->
+            notes.add(
+                new NotExamined(
+                    context.name(r),
+                    "whether it has missed a deletion from offset " + from + " on",
+                    "a replica was out of the ISR for longer than delete.retention.ms, and "
+                        + name
+                        + ", which could show it, is damaged there",
+                    true)));
       }
     }
   }

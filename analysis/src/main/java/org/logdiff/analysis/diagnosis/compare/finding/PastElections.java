@@ -201,14 +201,12 @@ final class PastElections {
             List.of(
                 new Step(
                     Confidence.OBSERVED,
-                    line.map(
-                            shown ->
-                                "by %s, leader epoch %d began with a leader from outside the ISR"
-                                    .formatted(shown.place(), election.leaderEpoch()))
-                        .orElseGet(
-                            () ->
-                                "the record at %d of __cluster_metadata begins leader epoch %d with leaderRecoveryState 1"
-                                    .formatted(election.at().offset(), election.leaderEpoch())),
+                    line.map(shown ->
+                            "by %s, leader epoch %d began with a leader from outside the ISR"
+                                .formatted(shown.place(), election.leaderEpoch()))
+                        .orElseGet(() ->
+                            "the record at %d of __cluster_metadata begins leader epoch %d with leaderRecoveryState 1"
+                                .formatted(election.at().offset(), election.leaderEpoch())),
                     "5.4")))
         .timeline(
             line.isPresent()
@@ -227,10 +225,9 @@ final class PastElections {
         .detail(
             FindingDetail.NONE.citing(
                 line
-                    .map(
-                        shown ->
-                            new FindingDetail.Citation(
-                                shown.file(), shown.number(), "the unclean election"))
+                    .map(shown ->
+                        new FindingDetail.Citation(
+                            shown.file(), shown.number(), "the unclean election"))
                     .stream()
                     .toList()))
         .build();

@@ -52,10 +52,8 @@ public final class RunAnswers {
     this.names = names;
     asking =
         drafts.stream()
-            .filter(
-                draft ->
-                    draft.premises().question() != null
-                        && draft.premises().question().awaitsAnswer())
+            .filter(draft ->
+                draft.premises().question() != null && draft.premises().question().awaitsAnswer())
             .toList();
     tried = asking.stream().filter(draft -> !draft.answers().isPostponed()).toList();
     asked =
@@ -160,9 +158,8 @@ public final class RunAnswers {
     Stream<Set<String>> deciding =
         tried.stream()
             .flatMap(draft -> draft.answers().results().entrySet().stream())
-            .filter(
-                each ->
-                    each.getValue().isDecided() && each.getKey().hadNoUncleanElection() == isClean)
+            .filter(each ->
+                each.getValue().isDecided() && each.getKey().hadNoUncleanElection() == isClean)
             .flatMap(each -> each.getKey().away().stream())
             .distinct()
             .limit(MOST_LISTS_TRIED);
@@ -203,14 +200,13 @@ public final class RunAnswers {
           .add(draft.partition());
     }
     List<String> clauses = new ArrayList<>();
-    byWrong.forEach(
-        (wrong, partitions) ->
-            clauses.add(
-                (wrong.isEmpty()
-                        ? "no replica is"
-                        : Words.and(wrong) + (wrong.size() == 1 ? " is" : " are"))
-                    + " wrong"
-                    + where(partitions)));
+    byWrong.forEach((wrong, partitions) ->
+        clauses.add(
+            (wrong.isEmpty()
+                    ? "no replica is"
+                    : Words.and(wrong) + (wrong.size() == 1 ? " is" : " are"))
+                + " wrong"
+                + where(partitions)));
     if (!open.isEmpty()) {
       clauses.add("no replica is known to be correct" + where(open));
     }
@@ -231,16 +227,14 @@ public final class RunAnswers {
 
   private String condition(Optional<Set<String>> away) {
     List<String> clauses = new ArrayList<>();
-    away.map(
-            brokers ->
-                brokers.stream()
-                    .map(broker -> broker.matches("[0-9]+") ? "broker " + broker : broker)
-                    .toList())
-        .ifPresent(
-            brokers ->
-                clauses.add(
-                    "the answers name "
-                        + (brokers.isEmpty() ? "no broker" : "just " + Words.and(brokers))));
+    away.map(brokers ->
+            brokers.stream()
+                .map(broker -> broker.matches("[0-9]+") ? "broker " + broker : broker)
+                .toList())
+        .ifPresent(brokers ->
+            clauses.add(
+                "the answers name "
+                    + (brokers.isEmpty() ? "no broker" : "just " + Words.and(brokers))));
     if (asked.contains(NO_UNCLEAN_ELECTION)) {
       clauses.add("no election was unclean");
     }

@@ -58,10 +58,9 @@ final class SharedLosses {
 
   private static boolean hasAsOwn(Finding finding, Reading cause) {
     return finding.readings().stream()
-        .anyMatch(
-            own ->
-                own.replica() == null
-                    && own.kind() == cause.kind()
-                    && own.assumptions().equals(cause.assumptions()));
+        .anyMatch(own ->
+            own.replica() == null
+                && own.kind() == cause.kind()
+                && own.assumptions().equals(cause.assumptions()));
   }
 }

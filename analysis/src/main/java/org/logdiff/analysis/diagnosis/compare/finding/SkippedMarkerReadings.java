@@ -63,11 +63,10 @@ record SkippedMarkerReadings(PartitionEvidence evidence) {
       TransactionPart part, int except, ProducerEvent.Kind lost) {
     List<ReplicaRange> ranges = evidence.context().ranges();
     return IntStream.range(0, ranges.size())
-        .filter(
-            r ->
-                r != except
-                    && ranges.get(r).covers(part.lastOffset())
-                    && mayEndOtherwise(part, r, lost))
+        .filter(r ->
+            r != except
+                && ranges.get(r).covers(part.lastOffset())
+                && mayEndOtherwise(part, r, lost))
         .boxed()
         .toList();
   }

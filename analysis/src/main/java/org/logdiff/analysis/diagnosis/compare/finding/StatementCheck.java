@@ -140,10 +140,9 @@ public final class StatementCheck {
     Map<Integer, String> byReplica = new TreeMap<>();
     provenOutages.stream()
         .filter(outage -> isStatedInSync(stated, outage.replica(), outage.offset()))
-        .forEach(
-            outage ->
-                byReplica.putIfAbsent(
-                    outage.replica(), outage.proof() + ", which --away does not name"));
+        .forEach(outage ->
+            byReplica.putIfAbsent(
+                outage.replica(), outage.proof() + ", which --away does not name"));
     return Stream.concat(
             uncleanElection
                 .filter(any -> stated.context().statement().hadNoUncleanElection())
@@ -183,15 +182,13 @@ public final class StatementCheck {
   private Optional<String> uncleanElection(PartitionContext context, long lowest) {
     return context.cluster().leadership().uncleanElectionsAfter(context.epochAt(lowest)).stream()
         .findFirst()
-        .map(
-            election ->
-                "leader epoch " + election.leaderEpoch() + " began with an unclean election")
-        .or(
-            () ->
-                unaided.findings().stream()
-                    .filter(finding -> finding.kind() == FindingKind.CONFLICTING_RECORD)
-                    .findFirst()
-                    .map(finding -> "the logs diverge at records that were committed"));
+        .map(election ->
+            "leader epoch " + election.leaderEpoch() + " began with an unclean election")
+        .or(() ->
+            unaided.findings().stream()
+                .filter(finding -> finding.kind() == FindingKind.CONFLICTING_RECORD)
+                .findFirst()
+                .map(finding -> "the logs diverge at records that were committed"));
   }
 
   static boolean isOfOutage(Finding finding) {

@@ -51,10 +51,8 @@ final class TakenForAbortedFindings {
     CandidateOffsets candidates =
         taken
             .end()
-            .map(
-                end ->
-                    new CandidateOffsets(
-                        List.of(new OffsetRange(end.offset(), end.offset())), false))
+            .map(end ->
+                new CandidateOffsets(List.of(new OffsetRange(end.offset(), end.offset())), false))
             .orElse(transactions.endCandidates(part, CANDIDATES));
     CutCandidates.note(notes, candidates, replica.name(), "the marker");
     OffsetRange data = new OffsetRange(part.firstOffset(), part.lastOffset());

@@ -160,14 +160,13 @@ final class Timeline {
               writtenMs + retentionMs.getAsLong()));
     }
     horizons(offset, holders)
-        .forEach(
-            (horizonMs, mask) ->
-                clauses.add(
-                    new TimelineEntry(
-                        Confidence.OBSERVED,
-                        context.names(mask) + " may remove it from " + time(horizonMs) + " on",
-                        "section 2",
-                        horizonMs)));
+        .forEach((horizonMs, mask) ->
+            clauses.add(
+                new TimelineEntry(
+                    Confidence.OBSERVED,
+                    context.names(mask) + " may remove it from " + time(horizonMs) + " on",
+                    "section 2",
+                    horizonMs)));
     return clauses;
   }
 

@@ -108,17 +108,16 @@ final class TransactionKeys implements AutoCloseable {
   Set<Data> havingAnyOf(Stream<Bytes> keys) {
     MessageDigest sha256 = Fingerprint.digest("SHA-256");
     Set<Data> found = new HashSet<>();
-    keys.forEach(
-        key -> {
-          KeyHash hash = hashOf(key.toArray(), 0, key.length(), sha256);
-          for (int row = hashes.firstAtOrAbove(hash.high());
-              row < hashes.size() && hashes.get(row, 0) == hash.high();
-              row++) {
-            if (hashes.get(row, 1) == hash.low()) {
-              found.add(transactions.get(hashes.getInt(row, 2)));
-            }
-          }
-        });
+    keys.forEach(key -> {
+      KeyHash hash = hashOf(key.toArray(), 0, key.length(), sha256);
+      for (int row = hashes.firstAtOrAbove(hash.high());
+          row < hashes.size() && hashes.get(row, 0) == hash.high();
+          row++) {
+        if (hashes.get(row, 1) == hash.low()) {
+          found.add(transactions.get(hashes.getInt(row, 2)));
+        }
+      }
+    });
     return found;
   }
 
@@ -176,10 +175,9 @@ final class TransactionKeys implements AutoCloseable {
       return batch.recordsCount() > 0
           && candidates(batch).stream()
               .map(transactions::get)
-              .anyMatch(
-                  each ->
-                      each.offsets.first() <= batch.lastOffset()
-                          && batch.baseOffset() <= each.offsets.last());
+              .anyMatch(each ->
+                  each.offsets.first() <= batch.lastOffset()
+                      && batch.baseOffset() <= each.offsets.last());
     }
 
     private List<Integer> candidates(SegmentCursor batch) {

@@ -107,11 +107,10 @@ public final class TransactionSummaries {
           .ledger()
           .partOf(each.producerId(), each.records().orElseThrow().last())
           .map(transactions.ledger()::transactionOf)
-          .ifPresent(
-              inLog -> {
-                affected.computeIfAbsent(inLog, any -> new ArrayList<>()).add(each);
-                withLoss.add(inLog);
-              });
+          .ifPresent(inLog -> {
+            affected.computeIfAbsent(inLog, any -> new ArrayList<>()).add(each);
+            withLoss.add(inLog);
+          });
     }
   }
 
@@ -135,9 +134,8 @@ public final class TransactionSummaries {
     TouchedTransaction.Outcome outcome =
         truth
             .isCommitted()
-            .map(
-                is ->
-                    is ? TouchedTransaction.Outcome.COMMITTED : TouchedTransaction.Outcome.ABORTED)
+            .map(is ->
+                is ? TouchedTransaction.Outcome.COMMITTED : TouchedTransaction.Outcome.ABORTED)
             .orElse(TouchedTransaction.Outcome.UNPROVEN);
     boolean isOnAll = truth.isLostOnAllReplicas();
     boolean hasOwnEnd =

@@ -81,13 +81,11 @@ public record TriedAnswers(
                 .or(earlier::outages);
         judge
             .under(new OperatorStatement(answer.hadNoUncleanElection(), outages))
-            .ifPresent(
-                judged ->
-                    results.put(
-                        answer,
-                        new Verdict(
-                            !OpenQuestion.isOpen(judged),
-                            judged.replicasThatAre(ReplicaState.WRONG))));
+            .ifPresent(judged ->
+                results.put(
+                    answer,
+                    new Verdict(
+                        !OpenQuestion.isOpen(judged), judged.replicasThatAre(ReplicaState.WRONG))));
       }
     }
     return new TriedAnswers(
@@ -113,11 +111,9 @@ public record TriedAnswers(
       lists.add(Set.copyOf(check.brokersAway()));
       for (String broker : inDoubt) {
         List.copyOf(lists)
-            .forEach(
-                some ->
-                    lists.add(
-                        Stream.concat(some.stream(), Stream.of(broker))
-                            .collect(Collectors.toSet())));
+            .forEach(some ->
+                lists.add(
+                    Stream.concat(some.stream(), Stream.of(broker)).collect(Collectors.toSet())));
       }
       lists.sort(Comparator.comparingInt(Set::size));
     }

@@ -46,12 +46,11 @@ record TruncatedMarkerFindings(
             .map(TransactionPart::holders)
             .orElse(-1);
     return IntStream.range(0, context.replicas().size())
-        .filter(
-            r ->
-                (holders & 1 << r) == 0
-                    && context.ranges().get(r).covers(offset)
-                    && !context.ranges().get(r).mayHide(offset, offset)
-                    && !isOpenOn(r, loss))
+        .filter(r ->
+            (holders & 1 << r) == 0
+                && context.ranges().get(r).covers(offset)
+                && !context.ranges().get(r).mayHide(offset, offset)
+                && !isOpenOn(r, loss))
         .boxed()
         .toList();
   }
@@ -121,15 +120,14 @@ record TruncatedMarkerFindings(
             Stream.of(
                 new Reading(kind, List.of("no other replica needs the transaction's records"))),
             others.stream()
-                .map(
-                    other ->
-                        new Reading(
-                            FindingKind.UNEXPLAINED_LOSS,
-                            other,
-                            List.of(
-                                "the transaction was committed, and "
-                                    + other
-                                    + " compacted its records away because of later ones, which were then truncated"))))
+                .map(other ->
+                    new Reading(
+                        FindingKind.UNEXPLAINED_LOSS,
+                        other,
+                        List.of(
+                            "the transaction was committed, and "
+                                + other
+                                + " compacted its records away because of later ones, which were then truncated"))))
         .map(reading -> reading.by(LifeEvent.TAIL_CUT_OFF, List.of()))
         .toList();
   }

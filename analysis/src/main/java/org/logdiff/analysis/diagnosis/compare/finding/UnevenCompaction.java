@@ -93,10 +93,9 @@ public final class UnevenCompaction {
   private boolean hasLostOtherwise(int r) {
     return others.stream()
         .filter(finding -> context.name(r).equals(finding.replica()))
-        .anyMatch(
-            finding ->
-                finding.kind() == FindingKind.UNEXPLAINED_LOSS
-                    || finding.kind() == FindingKind.MISSING_SEGMENT);
+        .anyMatch(finding ->
+            finding.kind() == FindingKind.UNEXPLAINED_LOSS
+                || finding.kind() == FindingKind.MISSING_SEGMENT);
   }
 
   /** The ledger caches the transactions that it has read, so one thread asks it at a time. */

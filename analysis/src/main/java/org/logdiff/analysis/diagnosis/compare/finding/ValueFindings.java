@@ -161,13 +161,12 @@ final class ValueFindings {
                   reported.difference(),
                   reported.explanation.tombstone(),
                   reported.explanation.causes().stream()
-                      .map(
-                          each ->
-                              each == reported.cause
-                                  ? cause
-                                  : MissedCommit.abortOffset(each.event()) == other.getKey()
-                                      ? reported.cause
-                                      : each)
+                      .map(each ->
+                          each == reported.cause
+                              ? cause
+                              : MissedCommit.abortOffset(each.event()) == other.getKey()
+                                  ? reported.cause
+                                  : each)
                       .toList(),
                   reported.explanation.inSync());
           findings.accept(

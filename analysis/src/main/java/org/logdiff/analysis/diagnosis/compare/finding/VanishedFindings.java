@@ -77,11 +77,10 @@ public final class VanishedFindings {
       finding = finding((MissedCommit.BetweenIndexes) event, keys);
     }
     if (readings.stream()
-        .anyMatch(
-            reading ->
-                reading.replica() != null
-                    || (reading.kind() != FindingKind.LOST_COMMIT_MARKER
-                        && reading.kind() != FindingKind.LOST_TOMBSTONE))) {
+        .anyMatch(reading ->
+            reading.replica() != null
+                || (reading.kind() != FindingKind.LOST_COMMIT_MARKER
+                    && reading.kind() != FindingKind.LOST_TOMBSTONE))) {
       finding.confidence(Confidence.INFERRED);
     }
     List<Long> values = keys.stream().map(Difference::offset).distinct().toList();
@@ -89,11 +88,10 @@ public final class VanishedFindings {
         .event(LifeEvent.MISLED_CLEANER)
         .causes(
             readings.stream()
-                .map(
-                    reading ->
-                        reading.kind() == FindingKind.LOST_TOMBSTONE
-                            ? reading.by(LifeEvent.AWAY, values)
-                            : reading)
+                .map(reading ->
+                    reading.kind() == FindingKind.LOST_TOMBSTONE
+                        ? reading.by(LifeEvent.AWAY, values)
+                        : reading)
                 .toList())
         .build();
   }

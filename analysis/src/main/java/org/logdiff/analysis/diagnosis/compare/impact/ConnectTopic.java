@@ -69,10 +69,9 @@ enum ConnectTopic {
         .map(pattern -> pattern.matcher(key))
         .filter(Matcher::matches)
         .findFirst()
-        .map(
-            found ->
-                NamedText.of(
-                    "connector ", new NamedText.Name(NamedText.Role.CONNECTOR, found.group(1))));
+        .map(found ->
+            NamedText.of(
+                "connector ", new NamedText.Name(NamedText.Role.CONNECTOR, found.group(1))));
   }
 
   private static final class Trial implements LogRecords.Visitor {

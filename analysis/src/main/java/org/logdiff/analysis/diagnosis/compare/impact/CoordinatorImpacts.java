@@ -85,12 +85,11 @@ final class CoordinatorImpacts {
     }
     return LazyList.concat(
         losses.stream()
-            .map(
-                loss ->
-                    failures.containsKey(loss.replica())
-                        ? List.of(failures.get(loss.replica()).getValue())
-                        : LazyList.concat(
-                            List.of(lists.get(loss.replica()).toList(), ofHashedKeys(loss))))
+            .map(loss ->
+                failures.containsKey(loss.replica())
+                    ? List.of(failures.get(loss.replica()).getValue())
+                    : LazyList.concat(
+                        List.of(lists.get(loss.replica()).toList(), ofHashedKeys(loss))))
             .toList());
   }
 
@@ -118,19 +117,17 @@ final class CoordinatorImpacts {
   private void compare(ReplicaLoss loss, ImpactLists into) {
     TouchedOwners own = touched.get(loss.replica());
     own.all()
-        .forEach(
-            (name, owner) ->
-                reference(loss.replica(), name)
-                    .ifPresent(
-                        other ->
-                            add(
-                                new OwnerDifference(
-                                    name,
-                                    own.partOf(loss, owner),
-                                    owner,
-                                    states.get(loss.replica()).of(name),
-                                    states.get(other).of(name)),
-                                into)));
+        .forEach((name, owner) ->
+            reference(loss.replica(), name)
+                .ifPresent(other ->
+                    add(
+                        new OwnerDifference(
+                            name,
+                            own.partOf(loss, owner),
+                            owner,
+                            states.get(loss.replica()).of(name),
+                            states.get(other).of(name)),
+                        into)));
     into.endRound();
   }
 
@@ -154,10 +151,9 @@ final class CoordinatorImpacts {
   private List<Impact> ofHashedKeys(ReplicaLoss loss) {
     List<Finding> hashed =
         loss.findings().stream()
-            .filter(
-                finding ->
-                    keys.isRedacted()
-                        && FurtherKeys.keys(List.of(finding)).stream().anyMatch(keys::isHashed))
+            .filter(finding ->
+                keys.isRedacted()
+                    && FurtherKeys.keys(List.of(finding)).stream().anyMatch(keys::isHashed))
             .toList();
     return hashed.isEmpty()
         ? List.of()

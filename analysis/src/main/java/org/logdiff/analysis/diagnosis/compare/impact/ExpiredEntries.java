@@ -74,10 +74,8 @@ public final class ExpiredEntries implements LogRecords.Visitor {
     Disputes disputes = draft.differingKeys().disputes();
     Optional<InternalTopic> topic =
         InternalTopic.of(partition.topic())
-            .filter(
-                each ->
-                    each == InternalTopic.CONSUMER_OFFSETS
-                        || each == InternalTopic.TRANSACTION_STATE);
+            .filter(each ->
+                each == InternalTopic.CONSUMER_OFFSETS || each == InternalTopic.TRANSACTION_STATE);
     if (topic.isEmpty()
         || disputes.keys().isEmpty()
         || (!disputes.silence().exists()
@@ -185,9 +183,8 @@ public final class ExpiredEntries implements LogRecords.Visitor {
     return entry.key().decoded() != null
         && CoordinatorKey.of(topic, entry.bytes())
             .map(CoordinatorKey::owner)
-            .filter(
-                owner ->
-                    !knownGroups.contains(owner) && groupExpiryMs.getOrDefault(owner, 0L) <= nowMs)
+            .filter(owner ->
+                !knownGroups.contains(owner) && groupExpiryMs.getOrDefault(owner, 0L) <= nowMs)
             .isPresent()
         && expiryMs.get(disputed.numberOf(KeyHash.of(entry.bytes())), 0) <= nowMs;
   }

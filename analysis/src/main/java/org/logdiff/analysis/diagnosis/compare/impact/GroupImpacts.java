@@ -217,12 +217,11 @@ final class GroupImpacts {
             .filter(decoded -> decoded.partition() == null)
             .filter(decoded -> decoded.groupRecord().group() == wrong.group.type())
             .findFirst();
-    key.ifPresent(
-        first ->
-            add(
-                Impact.Kind.GROUP_DIFFERS,
-                NamedText.of(
-                    "The group coordinator loads an outdated record: ", first.inWords(), ".")));
+    key.ifPresent(first ->
+        add(
+            Impact.Kind.GROUP_DIFFERS,
+            NamedText.of(
+                "The group coordinator loads an outdated record: ", first.inWords(), ".")));
   }
 
   private void add(Impact.Kind kind, NamedText statement) {

@@ -43,9 +43,8 @@ final class ImpactLists {
   }
 
   void endRound() {
-    ofRound.forEach(
-        (kind, list) ->
-            ofRounds.computeIfAbsent(kind, any -> new ArrayList<>()).add(list.toList()));
+    ofRound.forEach((kind, list) ->
+        ofRounds.computeIfAbsent(kind, any -> new ArrayList<>()).add(list.toList()));
     ofRound.clear();
   }
 

@@ -73,12 +73,11 @@ public final class Impacts {
         keys.isPresent()
             ? decoded(disputes, keys.get())
             : disputes.with(downstream(draft, partition, disputes, events)));
-    keys.ifPresent(
-        decoder ->
-            draft.setFindings(
-                draft.findings().stream()
-                    .map(example -> FurtherKeys.changeAll(example, each -> decoded(each, decoder)))
-                    .toList()));
+    keys.ifPresent(decoder ->
+        draft.setFindings(
+            draft.findings().stream()
+                .map(example -> FurtherKeys.changeAll(example, each -> decoded(each, decoder)))
+                .toList()));
   }
 
   /** A disputed value blames no replica, but an application may have read it all the same. */
@@ -88,10 +87,9 @@ public final class Impacts {
         && IntStream.range(0, partition.replicas().size())
             .filter(
                 r -> PastLeadership.mayEverHaveLed(partition.replicas().get(r).nodeId(), events))
-            .anyMatch(
-                r ->
-                    draft.differingKeys().disputes().keys().stream()
-                        .anyMatch(key -> key.hasValueOn(r)));
+            .anyMatch(r ->
+                draft.differingKeys().disputes().keys().stream()
+                    .anyMatch(key -> key.hasValueOn(r)));
   }
 
   private static Downstream downstream(

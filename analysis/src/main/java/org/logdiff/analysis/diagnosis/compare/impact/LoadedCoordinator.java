@@ -126,12 +126,11 @@ final class LoadedCoordinator implements LogRecords.Visitor {
     for (Owner owner : waiting.getOrDefault(producerId, Set.of())) {
       Map<Name, Position> sent = owner.pending.remove(producerId);
       if (isCommit) {
-        sent.forEach(
-            (partition, position) ->
-                owner.positions.merge(
-                    partition,
-                    position,
-                    (known, other) -> known.recordOffset > other.recordOffset ? known : other));
+        sent.forEach((partition, position) ->
+            owner.positions.merge(
+                partition,
+                position,
+                (known, other) -> known.recordOffset > other.recordOffset ? known : other));
       }
     }
     waiting.remove(producerId);

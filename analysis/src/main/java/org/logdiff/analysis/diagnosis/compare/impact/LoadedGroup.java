@@ -177,14 +177,12 @@ final class LoadedGroup {
         List.of("assignedPartitions", "partitionsPendingRevocation").stream()
             .flatMap(field -> items(value, field).stream())
             .map(MessageValue.Struct.class::cast)
-            .flatMap(
-                topic ->
-                    items(topic, "partitions").stream()
-                        .map(
-                            number ->
-                                CoordinatorKey.text(topic.field("topicId").orElseThrow())
-                                    + ":"
-                                    + ((MessageValue.Whole) number).value()))
+            .flatMap(topic ->
+                items(topic, "partitions").stream()
+                    .map(number ->
+                        CoordinatorKey.text(topic.field("topicId").orElseThrow())
+                            + ":"
+                            + ((MessageValue.Whole) number).value()))
             .toList());
   }
 

@@ -57,9 +57,8 @@ final class PastLeadership {
     return nodeId.isEmpty()
         || events.isEmpty()
         || events.stream()
-            .anyMatch(
-                event ->
-                    event.leader() == nodeId.get() || event.kind() == PartitionEvent.Kind.SNAPSHOT);
+            .anyMatch(event ->
+                event.leader() == nodeId.get() || event.kind() == PartitionEvent.Kind.SNAPSHOT);
   }
 
   private static Leadership of(
@@ -96,10 +95,8 @@ final class PastLeadership {
     long wrongFromMs = outagesMs.isEmpty() ? Long.MIN_VALUE : outagesMs.get(0);
     boolean isPastHidden =
         events.stream()
-            .anyMatch(
-                event ->
-                    event.kind() == PartitionEvent.Kind.SNAPSHOT
-                        && event.timestampMs() > wrongFromMs);
+            .anyMatch(event ->
+                event.kind() == PartitionEvent.Kind.SNAPSHOT && event.timestampMs() > wrongFromMs);
     // A replica that was copied may have its loss from a leader that has been repaired since.
     boolean isCopied =
         finding.detail().outage().mayBeCopied()

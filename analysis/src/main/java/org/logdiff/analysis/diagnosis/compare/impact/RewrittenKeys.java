@@ -71,10 +71,9 @@ final class RewrittenKeys {
         IntStream.range(0, replicas.size())
             .filter(r -> !holders.get(r))
             .mapToObj(replicas::get)
-            .filter(
-                each ->
-                    each.cleanedTo().stream()
-                        .anyMatch(offset -> each.covers(offset) || offset == each.logEndOffset()))
+            .filter(each ->
+                each.cleanedTo().stream()
+                    .anyMatch(offset -> each.covers(offset) || offset == each.logEndOffset()))
             .min(Comparator.comparingLong(each -> each.cleanedTo().orElseThrow()))
             .orElse(null);
     if (witness == null
@@ -174,13 +173,9 @@ final class RewrittenKeys {
   private Leadership leadership(int key, int newEpoch) {
     return oldValues.entrySet().stream()
         .filter(old -> old.getValue().endingWithValue.get(key))
-        .map(
-            old ->
-                PastLeadership.between(
-                    old.getKey().nodeId(),
-                    old.getValue().lastEpochs[key],
-                    newEpoch,
-                    leadersByEpoch))
+        .map(old ->
+            PastLeadership.between(
+                old.getKey().nodeId(), old.getValue().lastEpochs[key], newEpoch, leadersByEpoch))
         .min(Comparator.naturalOrder())
         .orElseThrow();
   }

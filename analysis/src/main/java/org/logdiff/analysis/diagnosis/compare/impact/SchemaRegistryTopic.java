@@ -66,10 +66,8 @@ final class SchemaRegistryTopic {
         .matcher(key)
         .results()
         .findFirst()
-        .map(
-            found ->
-                NamedText.of(
-                    "subject ", new NamedText.Name(NamedText.Role.SUBJECT, found.group(1))));
+        .map(found ->
+            NamedText.of("subject ", new NamedText.Name(NamedText.Role.SUBJECT, found.group(1))));
   }
 
   private static boolean has(ReplicaLoss loss, FindingKind kind) {

@@ -67,20 +67,19 @@ final class TouchedOwners {
     long rank = keysMet++;
     keys.decode(key)
         .filter(decoded -> isOfRound.test(decoded.owner()))
-        .ifPresent(
-            decoded -> {
-              Finding finding = maker.get();
-              Touched touched =
-                  owners.computeIfAbsent(
-                      decoded.owner(),
-                      any -> new Touched(rank, new LinkedHashMap<>(2), new HashMap<>(2)));
-              touched.findings.put(finding.fingerprint(), finding);
-              touched
-                  .byPartition
-                  .computeIfAbsent(
-                      Optional.ofNullable(decoded.partition()), any -> new LinkedHashMap<>(2))
-                  .put(finding.fingerprint(), finding);
-            });
+        .ifPresent(decoded -> {
+          Finding finding = maker.get();
+          Touched touched =
+              owners.computeIfAbsent(
+                  decoded.owner(),
+                  any -> new Touched(rank, new LinkedHashMap<>(2), new HashMap<>(2)));
+          touched.findings.put(finding.fingerprint(), finding);
+          touched
+              .byPartition
+              .computeIfAbsent(
+                  Optional.ofNullable(decoded.partition()), any -> new LinkedHashMap<>(2))
+              .put(finding.fingerprint(), finding);
+        });
   }
 
   /** A lost marker names no key: its records do, on the replicas that still have them. */

@@ -168,10 +168,9 @@ public final class PartitionJob {
         draft =
             placed.stream()
                 .findFirst()
-                .flatMap(
-                    only ->
-                        new SingleReplica(only, work.witnesses())
-                            .examine(work.given(), this::addEvidence))
+                .flatMap(only ->
+                    new SingleReplica(only, work.witnesses())
+                        .examine(work.given(), this::addEvidence))
                 .orElse(null);
         if (draft == null) {
           tellOfOne(placed);
@@ -270,12 +269,11 @@ public final class PartitionJob {
                         .of(partition, replica)
                         .flatMap(ForeignLogs.Suspicion::original),
                 request.statement(),
-                Observations.of(
-                    () ->
-                        request
-                            .config()
-                            .observed(partition)
-                            .filter(history -> history.isOfTopic(topicId))),
+                Observations.of(() ->
+                    request
+                        .config()
+                        .observed(partition)
+                        .filter(history -> history.isOfTopic(topicId))),
                 share.threads(),
                 share.memory(),
                 new ScanRequest.Listing(
@@ -487,10 +485,9 @@ public final class PartitionJob {
                 CompactedLogStart.isOnlyCompacted(configuration),
                 notes,
                 failures)
-            .map(
-                replica ->
-                    PartitionCoverage.withCluster(
-                        replica, source.logDir(), work.witnesses().metadata(), configuration))
+            .map(replica ->
+                PartitionCoverage.withCluster(
+                    replica, source.logDir(), work.witnesses().metadata(), configuration))
             .ifPresent(replicas::add);
       } catch (IOException e) {
         failures.add(
@@ -511,9 +508,8 @@ public final class PartitionJob {
     if (work.request().partitions().contains(partition.toString())) {
       failures.add(Shown.partition(partition) + ": " + why);
     } else {
-      placed.forEach(
-          source ->
-              notes.add(new NotExamined(source.name(), Shown.partition(partition), why, false)));
+      placed.forEach(source ->
+          notes.add(new NotExamined(source.name(), Shown.partition(partition), why, false)));
     }
   }
 
@@ -544,13 +540,11 @@ public final class PartitionJob {
   /** By source; one whose files do not say is missing. */
   private Map<ReplicaSource, String> topicIds(Map<ReplicaSource, PartitionDirectory> listings) {
     Map<ReplicaSource, String> ids = new LinkedHashMap<>();
-    listings.forEach(
-        (source, directory) ->
-            new SmallFiles(source.name(), notes, failures)
-                .decoded(
-                    directory.path().resolve(PartitionMetadata.FILE_NAME),
-                    directory::partitionMetadata)
-                .ifPresent(metadata -> ids.put(source, metadata.topicId().toString())));
+    listings.forEach((source, directory) ->
+        new SmallFiles(source.name(), notes, failures)
+            .decoded(
+                directory.path().resolve(PartitionMetadata.FILE_NAME), directory::partitionMetadata)
+            .ifPresent(metadata -> ids.put(source, metadata.topicId().toString())));
     return ids;
   }
 

@@ -18,10 +18,9 @@ public final class RefutedStatement {
         .flatMap(job -> job.draft().stream())
         .filter(draft -> !draft.premises().contradictions().isEmpty())
         .limit(1)
-        .flatMap(
-            draft ->
-                draft.premises().contradictions().stream()
-                    .map(clause -> "in " + Shown.partition(draft.partition()) + ", " + clause))
+        .flatMap(draft ->
+            draft.premises().contradictions().stream()
+                .map(clause -> "in " + Shown.partition(draft.partition()) + ", " + clause))
         .toList();
   }
 

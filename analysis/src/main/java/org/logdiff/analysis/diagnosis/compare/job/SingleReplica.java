@@ -143,12 +143,11 @@ public record SingleReplica(ReplicaSource source, Witnesses witnesses) {
     }
     List<Outlook> open =
         facts.open().stream()
-            .map(
-                data ->
-                    witnesses
-                        .outlooksOf(partition, List.of(source))
-                        .of(one, facts.age().lastWriteMs(), data, losses)
-                        .outlook())
+            .map(data ->
+                witnesses
+                    .outlooksOf(partition, List.of(source))
+                    .of(one, facts.age().lastWriteMs(), data, losses)
+                    .outlook())
             .toList();
     String topicId =
         LogWitnesses.topicIdOf(PartitionDirectory.list(source.view(), source.directory()))

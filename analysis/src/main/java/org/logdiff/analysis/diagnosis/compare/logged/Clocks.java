@@ -50,14 +50,12 @@ final class Clocks {
             Comparator.comparing((Clock clock) -> !clock.hasZone).thenComparingInt(Clock::node));
     for (LoggedState state : states) {
       Map<Clock, Long> times = timesOf(state);
-      times.forEach(
-          (one, oneMs) ->
-              times.forEach(
-                  (other, otherMs) ->
-                      differences
-                          .computeIfAbsent(one, any -> new LinkedHashMap<>())
-                          .computeIfAbsent(other, any -> new ArrayList<>())
-                          .add(otherMs - oneMs)));
+      times.forEach((one, oneMs) ->
+          times.forEach((other, otherMs) ->
+              differences
+                  .computeIfAbsent(one, any -> new LinkedHashMap<>())
+                  .computeIfAbsent(other, any -> new ArrayList<>())
+                  .add(otherMs - oneMs)));
     }
     for (Clock first : differences.keySet()) {
       if (settings.putIfAbsent(first, new Setting(0, groups, first.hasZone)) == null) {
@@ -73,16 +71,14 @@ final class Clocks {
       Setting setting = settings.get(known);
       differences
           .get(known)
-          .forEach(
-              (other, all) -> {
-                long medianMs = all.stream().sorted().toList().get(all.size() / 2);
-                if (settings.putIfAbsent(
-                        other,
-                        new Setting(setting.aheadMs + medianMs, setting.group, setting.hasZone))
-                    == null) {
-                  next.add(other);
-                }
-              });
+          .forEach((other, all) -> {
+            long medianMs = all.stream().sorted().toList().get(all.size() / 2);
+            if (settings.putIfAbsent(
+                    other, new Setting(setting.aheadMs + medianMs, setting.group, setting.hasZone))
+                == null) {
+              next.add(other);
+            }
+          });
     }
   }
 
@@ -94,10 +90,9 @@ final class Clocks {
     state.lines.stream()
         .filter(line -> line.time() != null && !late.contains(line) && isInTouch(state, line))
         .sorted(Comparator.comparing(line -> state.leader == null || line.node() != state.leader))
-        .forEach(
-            line ->
-                times.merge(
-                    new Clock(line.node(), line.time().hasZone()), line.time().ms(), Math::min));
+        .forEach(line ->
+            times.merge(
+                new Clock(line.node(), line.time().hasZone()), line.time().ms(), Math::min));
     return times;
   }
 

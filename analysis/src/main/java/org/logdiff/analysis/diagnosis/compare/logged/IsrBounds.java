@@ -139,13 +139,12 @@ public final class IsrBounds {
    */
   private static List<List<Integer>> replicas(List<LoggedState> states) {
     Set<Integer> nodes = new TreeSet<>();
-    states.forEach(
-        state -> {
-          nodes.addAll(knownIsr(state));
-          Stream.concat(
-                  state.lines(LinePattern.FOLLOWER_STARTS), state.lines(LinePattern.FETCHER_ADDED))
-              .forEach(line -> nodes.add(line.node()));
-        });
+    states.forEach(state -> {
+      nodes.addAll(knownIsr(state));
+      Stream.concat(
+              state.lines(LinePattern.FOLLOWER_STARTS), state.lines(LinePattern.FETCHER_ADDED))
+          .forEach(line -> nodes.add(line.node()));
+    });
     Set<Integer> addedLater = new HashSet<>();
     List<List<Integer>> all = new ArrayList<>();
     for (int i = states.size() - 1; i >= 0; i--) {
@@ -219,10 +218,8 @@ public final class IsrBounds {
   }
 
   private void raiseHighWatermark(Stream<LogLine> lines) {
-    lines.forEach(
-        line ->
-            highWatermark =
-                Math.max(highWatermark, line.message().offset("highWatermark").orElse(0)));
+    lines.forEach(line ->
+        highWatermark = Math.max(highWatermark, line.message().offset("highWatermark").orElse(0)));
   }
 
   private static Clocks.Moment untimed(long ms) {
@@ -418,15 +415,13 @@ public final class IsrBounds {
   List<PartitionEvent> states() {
     return IntStream.range(0, points.size())
         .filter(i -> !points.get(i).isGap)
-        .mapToObj(
-            i -> {
-              PartitionEvent noted = points.get(i).state.noted;
-              return noted != null
-                      && (noted.kind() != PartitionEvent.Kind.SNAPSHOT
-                          || !proven.get(i).isUnclean())
-                  ? noted
-                  : proven.get(i);
-            })
+        .mapToObj(i -> {
+          PartitionEvent noted = points.get(i).state.noted;
+          return noted != null
+                  && (noted.kind() != PartitionEvent.Kind.SNAPSHOT || !proven.get(i).isUnclean())
+              ? noted
+              : proven.get(i);
+        })
         .toList();
   }
 }

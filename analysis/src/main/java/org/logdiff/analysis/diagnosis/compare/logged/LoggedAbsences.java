@@ -121,13 +121,11 @@ public final class LoggedAbsences {
     LoggedState state = isr.point(left).state();
     boolean hasJustLeft =
         returned(left, back)
-            .filter(
-                line ->
-                    Returns.offset(line) >= state.leadersHighWatermark().orElse(Long.MAX_VALUE)
-                        || state.lines.stream()
-                            .anyMatch(
-                                own ->
-                                    own.node() == node && LogLine.IN_ORDER.compare(own, line) < 0))
+            .filter(line ->
+                Returns.offset(line) >= state.leadersHighWatermark().orElse(Long.MAX_VALUE)
+                    || state.lines.stream()
+                        .anyMatch(
+                            own -> own.node() == node && LogLine.IN_ORDER.compare(own, line) < 0))
             .isPresent();
     return isr.isGap(left) || (mayBeOutInGap(left - 1) && !hasJustLeft);
   }

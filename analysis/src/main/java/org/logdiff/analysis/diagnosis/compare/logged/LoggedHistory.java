@@ -210,14 +210,13 @@ public final class LoggedHistory {
     return isr.endsEarly()
         || last().isr == null
         || IntStream.range(1, isr.possible().size())
-            .anyMatch(
-                i ->
-                    isr.isGap(i - 1)
-                        && isr.endOffset(i) > offset
-                        && !isr.possible()
-                            .get(i - 1)
-                            .isr()
-                            .containsAll(isr.possible().get(i - 1).replicas()));
+            .anyMatch(i ->
+                isr.isGap(i - 1)
+                    && isr.endOffset(i) > offset
+                    && !isr.possible()
+                        .get(i - 1)
+                        .isr()
+                        .containsAll(isr.possible().get(i - 1).replicas()));
   }
 
   /** What the logs cover and what is missing, as a clause. */
@@ -245,11 +244,10 @@ public final class LoggedHistory {
   private String aboutUnreadSettings() {
     return Stream.concat(retention.unknown().stream(), brokerRetention.unknown().stream())
         .findFirst()
-        .map(
-            each ->
-                ". They do not show delete.retention.ms after "
-                    + each.line().place()
-                    + ", because that line is about settings and could not be read")
+        .map(each ->
+            ". They do not show delete.retention.ms after "
+                + each.line().place()
+                + ", because that line is about settings and could not be read")
         .orElse("");
   }
 

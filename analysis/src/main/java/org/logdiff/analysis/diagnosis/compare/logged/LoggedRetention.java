@@ -57,11 +57,10 @@ public final class LoggedRetention {
   public List<Unknown> unknown() {
     return all.stream()
         .filter(line -> line.message().isUnread())
-        .map(
-            line ->
-                timeMs(line)
-                    .map(ms -> new Unknown(ms - MOST_DELAY_MS, knownAgainMs(line, ms), line))
-                    .orElse(new Unknown(Long.MIN_VALUE, Long.MAX_VALUE, line)))
+        .map(line ->
+            timeMs(line)
+                .map(ms -> new Unknown(ms - MOST_DELAY_MS, knownAgainMs(line, ms), line))
+                .orElse(new Unknown(Long.MIN_VALUE, Long.MAX_VALUE, line)))
         .toList();
   }
 
@@ -97,14 +96,13 @@ public final class LoggedRetention {
    */
   public List<Period> periods(boolean mayLackLines) {
     List<Period> periods = new ArrayList<>();
-    dated.forEach(
-        (ms, shown) -> {
-          Long before = dated.lowerKey(ms);
-          Long next = dated.higherKey(ms);
-          long fromMs = before == null ? Long.MIN_VALUE : mayLackLines ? before : ms;
-          long untilMs = next == null ? Long.MAX_VALUE : next + MOST_DELAY_MS;
-          values(shown).forEach(value -> append(new Period(fromMs, untilMs, value), periods));
-        });
+    dated.forEach((ms, shown) -> {
+      Long before = dated.lowerKey(ms);
+      Long next = dated.higherKey(ms);
+      long fromMs = before == null ? Long.MIN_VALUE : mayLackLines ? before : ms;
+      long untilMs = next == null ? Long.MAX_VALUE : next + MOST_DELAY_MS;
+      values(shown).forEach(value -> append(new Period(fromMs, untilMs, value), periods));
+    });
     if (mayLackLines || dated.isEmpty()) {
       values(undated)
           .forEach(value -> periods.add(new Period(Long.MIN_VALUE, Long.MAX_VALUE, value)));

@@ -108,10 +108,9 @@ final class LoggedState {
   boolean isHandedOver() {
     long startOffset = leaderStart().map(Returns::offset).orElse(-1L);
     return lines(LinePattern.FOLLOWER_STARTS)
-        .anyMatch(
-            line ->
-                previousLeader(line).equals(Optional.of(line.node()))
-                    && line.message().offset("highWatermark").orElseThrow() <= startOffset);
+        .anyMatch(line ->
+            previousLeader(line).equals(Optional.of(line.node()))
+                && line.message().offset("highWatermark").orElseThrow() <= startOffset);
   }
 
   private Optional<Integer> previousLeader(LogLine line) {

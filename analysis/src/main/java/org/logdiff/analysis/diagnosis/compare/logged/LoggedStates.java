@@ -74,10 +74,9 @@ final class LoggedStates {
       if (isOfController(line)) {
         line.message()
             .integer("partitionEpoch")
-            .ifPresent(
-                epoch ->
-                    firstPartitionEpochs.merge(
-                        line.message().integer("leaderEpoch").orElseThrow(), epoch, Math::min));
+            .ifPresent(epoch ->
+                firstPartitionEpochs.merge(
+                    line.message().integer("leaderEpoch").orElseThrow(), epoch, Math::min));
       }
     }
     for (LogLine line : lines) {
@@ -157,10 +156,9 @@ final class LoggedStates {
                 .min()
                 .orElse(Long.MAX_VALUE);
     states.values().stream()
-        .filter(
-            state ->
-                distance.applyAsLong(state)
-                    < (line.time() == null ? MOST_RECOVERY_LINES : MOST_RECOVERY_MS))
+        .filter(state ->
+            distance.applyAsLong(state)
+                < (line.time() == null ? MOST_RECOVERY_LINES : MOST_RECOVERY_MS))
         .min(Comparator.comparingLong(distance))
         .ifPresent(state -> state.recovering = line);
   }

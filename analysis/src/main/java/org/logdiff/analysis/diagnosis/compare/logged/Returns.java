@@ -64,17 +64,16 @@ final class Returns {
   /** The return with the shortest log, from one state up to another. */
   Optional<LogLine> lowest(int node, LoggedState from, LoggedState until) {
     return byNode.getOrDefault(node, List.of()).stream()
-        .filter(
-            line -> {
-              int leaderEpoch = line.message().integer("leaderEpoch").orElseThrow();
-              OptionalInt epoch = line.message().integer("partitionEpoch");
-              return (!line.is(LinePattern.FETCHER_ADDED) || from.lines.contains(line))
-                  && leaderEpoch >= from.leaderEpoch
-                  && leaderEpoch <= until.leaderEpoch
-                  && (epoch.isEmpty()
-                      || (epoch.getAsInt() >= from.partitionEpoch
-                          && epoch.getAsInt() <= until.partitionEpoch));
-            })
+        .filter(line -> {
+          int leaderEpoch = line.message().integer("leaderEpoch").orElseThrow();
+          OptionalInt epoch = line.message().integer("partitionEpoch");
+          return (!line.is(LinePattern.FETCHER_ADDED) || from.lines.contains(line))
+              && leaderEpoch >= from.leaderEpoch
+              && leaderEpoch <= until.leaderEpoch
+              && (epoch.isEmpty()
+                  || (epoch.getAsInt() >= from.partitionEpoch
+                      && epoch.getAsInt() <= until.partitionEpoch));
+        })
         .min(Comparator.comparingLong(Returns::offset));
   }
 

@@ -53,16 +53,15 @@ final class OutlineScan extends QuietScan {
   /** The cells of a replica, in order. */
   List<Cell> cells(int replica) {
     return Arrays.stream(counts[replica])
-        .map(
-            c ->
-                new Cell(
-                    c[RECORDS],
-                    c[TOMBSTONES],
-                    c[COMMITS],
-                    c[ABORTS],
-                    c[OTHER_CONTROLS],
-                    c[EMPTIED],
-                    c[HIDDEN]))
+        .map(c ->
+            new Cell(
+                c[RECORDS],
+                c[TOMBSTONES],
+                c[COMMITS],
+                c[ABORTS],
+                c[OTHER_CONTROLS],
+                c[EMPTIED],
+                c[HIDDEN]))
         .toList();
   }
 

@@ -119,12 +119,11 @@ final class AheadOfLog {
         .filter(next -> position.leaderEpoch() < next.leaderEpoch)
         .filter(next -> position.offset() > next.startOffset)
         .findFirst()
-        .map(
-            next ->
-                position.offset() > logEndOffset
-                    ? "and the log ends at " + logEndOffset
-                    : "and leader epoch %d began after that, at offset %d"
-                        .formatted(next.leaderEpoch, next.startOffset));
+        .map(next ->
+            position.offset() > logEndOffset
+                ? "and the log ends at " + logEndOffset
+                : "and leader epoch %d began after that, at offset %d"
+                    .formatted(next.leaderEpoch, next.startOffset));
   }
 
   /** It lies beyond the end of its own leader epoch, and something else shows a truncation. */
@@ -135,17 +134,15 @@ final class AheadOfLog {
     // A position can lie past markers of the next epoch, so one that is only a little ahead
     // says nothing where there are any.
     return endOf(position.leaderEpoch())
-        .filter(
-            end ->
-                position.offset() > logEndOffset
-                    ? truncations.contains(end) || !knowsElectionsAfter(position.leaderEpoch())
-                    : position.offset() > end
-                        && truncations.contains(end)
-                        && draft.transactions().equals(TouchedTransactions.NONE))
-        .map(
-            end ->
-                "with leader epoch %d, but in the log that epoch ends before offset %d"
-                    .formatted(position.leaderEpoch(), end));
+        .filter(end ->
+            position.offset() > logEndOffset
+                ? truncations.contains(end) || !knowsElectionsAfter(position.leaderEpoch())
+                : position.offset() > end
+                    && truncations.contains(end)
+                    && draft.transactions().equals(TouchedTransactions.NONE))
+        .map(end ->
+            "with leader epoch %d, but in the log that epoch ends before offset %d"
+                .formatted(position.leaderEpoch(), end));
   }
 
   private boolean knowsElectionsAfter(int leaderEpoch) {

@@ -108,19 +108,18 @@ final class FurtherValues {
     BitSet behind = (BitSet) passed.acknowledged.clone();
     behind.set(0, indexOf(last.offset()));
     List<Part> parts = new ArrayList<>();
-    passed.values.forEach(
-        (standing, values) -> {
-          BitSet own = (BitSet) values.clone();
-          own.and(left);
-          if (standing == Standing.SPARED) {
-            own.and(behind);
-          }
-          left.andNot(own);
-          if (standing == Standing.SPARED) {
-            unreadTombstone.apply(example).ifPresent(unread -> takeKept(own, unread, parts));
-          }
-          add(own, passed.lowest.get(standing).getValue(), parts);
-        });
+    passed.values.forEach((standing, values) -> {
+      BitSet own = (BitSet) values.clone();
+      own.and(left);
+      if (standing == Standing.SPARED) {
+        own.and(behind);
+      }
+      left.andNot(own);
+      if (standing == Standing.SPARED) {
+        unreadTombstone.apply(example).ifPresent(unread -> takeKept(own, unread, parts));
+      }
+      add(own, passed.lowest.get(standing).getValue(), parts);
+    });
     add(left, notYet, parts);
     return parts;
   }

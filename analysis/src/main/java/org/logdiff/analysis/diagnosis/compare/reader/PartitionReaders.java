@@ -86,11 +86,10 @@ final class PartitionReaders implements Consumer<GroupPosition> {
           .filter(finding -> replica.name().equals(finding.replica()))
           .filter(finding -> !KindTable.lacksBeginning(finding))
           .flatMap(finding -> WrongRecords.of(finding, replica, events).stream())
-          .forEach(
-              records ->
-                  wrong
-                      .computeIfAbsent(records.firstOffset(), offset -> new ArrayList<>())
-                      .add(records));
+          .forEach(records ->
+              wrong
+                  .computeIfAbsent(records.firstOffset(), offset -> new ArrayList<>())
+                  .add(records));
     }
     returnsMs =
         within(0, Long.MAX_VALUE)
@@ -99,11 +98,10 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     further =
         within(0, Long.MAX_VALUE)
             .filter(records -> FurtherKeys.count(records.finding()) > 1)
-            .map(
-                records ->
-                    new FurtherValues(
-                        records,
-                        marker -> WrongRecords.of(marker, replicaOf(marker), events).orElseThrow()))
+            .map(records ->
+                new FurtherValues(
+                    records,
+                    marker -> WrongRecords.of(marker, replicaOf(marker), events).orElseThrow()))
             .toList();
   }
 
@@ -137,10 +135,9 @@ final class PartitionReaders implements Consumer<GroupPosition> {
 
   private void pass(Group group, long from, long until, GroupPosition before, GroupPosition after) {
     within(from, until)
-        .forEach(
-            records ->
-                group.note(
-                    records, Passage.of(records, before, after, leaders, draft.followerReads())));
+        .forEach(records ->
+            group.note(
+                records, Passage.of(records, before, after, leaders, draft.followerReads())));
     for (FurtherValues values : further) {
       values.note(
           after.group(),
@@ -237,10 +234,9 @@ final class PartitionReaders implements Consumer<GroupPosition> {
   /** The findings about records that every replica serves with a later marker's outcome. */
   private List<Finding> wrongOnAll() {
     return draft.findings().stream()
-        .filter(
-            each ->
-                each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
-                    && !each.detail().open().isLostInLeaderChange())
+        .filter(each ->
+            each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
+                && !each.detail().open().isLostInLeaderChange())
         .toList();
   }
 
@@ -250,20 +246,19 @@ final class PartitionReaders implements Consumer<GroupPosition> {
         wrongOnAll().stream().filter(each -> earliestOffset(each) < group.last.offset()).toList();
     return passed.stream()
         .findFirst()
-        .map(
-            first ->
-                standing(
-                    group,
-                    Standing.MAY_HAVE_READ,
-                    null,
-                    CitedFindings.of(passed),
-                    "committed "
-                        + Passage.at(group.last)
-                        + (first.offset() == null
-                            ? ", perhaps beyond the transaction, whose records are gone"
-                            : ", beyond the transaction from offset " + first.offset()),
-                    null,
-                    List.of(group.last)));
+        .map(first ->
+            standing(
+                group,
+                Standing.MAY_HAVE_READ,
+                null,
+                CitedFindings.of(passed),
+                "committed "
+                    + Passage.at(group.last)
+                    + (first.offset() == null
+                        ? ", perhaps beyond the transaction, whose records are gone"
+                        : ", beyond the transaction from offset " + first.offset()),
+                null,
+                List.of(group.last)));
   }
 
   /** A transaction whose records are gone has no offset, but only a range in which it lay. */
@@ -275,21 +270,17 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     Stream.concat(
             within(0, Long.MAX_VALUE)
                 .filter(records -> records.finding().replica().equals(replica))
-                .map(
-                    records ->
-                        new FurtherValues.Part(
-                            records.finding(), records, passage(group, records), List.of())),
+                .map(records ->
+                    new FurtherValues.Part(
+                        records.finding(), records, passage(group, records), List.of())),
             further.stream()
                 .filter(values -> values.replica().equals(replica))
-                .flatMap(
-                    values ->
-                        values
-                            .partsOf(group.last, notYet(group, replica), group::unreadTombstone)
-                            .stream()))
-        .filter(
-            part ->
-                !group.isDeleted
-                    || part.passage().standing().compareTo(Standing.MAY_HAVE_READ) <= 0)
+                .flatMap(values ->
+                    values
+                        .partsOf(group.last, notYet(group, replica), group::unreadTombstone)
+                        .stream()))
+        .filter(part ->
+            !group.isDeleted || part.passage().standing().compareTo(Standing.MAY_HAVE_READ) <= 0)
         .sorted(Comparator.comparingLong(part -> part.first().firstOffset()))
         .collect(
             Collectors.groupingBy(
@@ -369,14 +360,13 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     return replica.beyondStable() == null
         ? List.of()
         : draft.findings().stream()
-            .filter(
-                finding ->
-                    finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS
-                        || finding.detail().open().isLostInLeaderChange()
-                        || (KindMeaning.of(finding) == KindMeaning.MISSED
-                            && KindTable.of(finding).lack().isMarker()
-                            && replica.name().equals(finding.replica())
-                            && WrongRecords.batches(finding, replica).isEmpty()))
+            .filter(finding ->
+                finding.kind() == FindingKind.OPEN_ON_ALL_REPLICAS
+                    || finding.detail().open().isLostInLeaderChange()
+                    || (KindMeaning.of(finding) == KindMeaning.MISSED
+                        && KindTable.of(finding).lack().isMarker()
+                        && replica.name().equals(finding.replica())
+                        && WrongRecords.batches(finding, replica).isEmpty()))
             .toList();
   }
 

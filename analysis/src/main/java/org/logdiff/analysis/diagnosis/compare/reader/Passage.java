@@ -78,10 +78,9 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
     FollowerReads followers = after.isShareGroup() ? FollowerReads.NONE : reads;
     if (!possible.isEmpty() && records.nodeId() != null && !possible.contains(records.nodeId())) {
       if (possible.stream()
-          .anyMatch(
-              leader ->
-                  leader >= 0
-                      && followers.reach(records.nodeId(), leader) != FollowerReads.Answer.NO)) {
+          .anyMatch(leader ->
+              leader >= 0
+                  && followers.reach(records.nodeId(), leader) != FollowerReads.Answer.NO)) {
         return new Passage(
             Standing.MAY_HAVE_READ,
             before,
@@ -95,14 +94,13 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
       return records.sources().stream()
           .filter(possible::contains)
           .findFirst()
-          .map(
-              source ->
-                  new Passage(
-                      Standing.MAY_HAVE_READ,
-                      before,
-                      after,
-                      replica
-                          + " may have copied the fault from the broker that was the leader at about that time"))
+          .map(source ->
+              new Passage(
+                  Standing.MAY_HAVE_READ,
+                  before,
+                  after,
+                  replica
+                      + " may have copied the fault from the broker that was the leader at about that time"))
           .orElse(
               new Passage(
                   Standing.SPARED, before, after, replica + " was not the leader at that time"));

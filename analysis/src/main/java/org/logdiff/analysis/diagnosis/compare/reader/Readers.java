@@ -37,10 +37,9 @@ public final class Readers {
       GivenConfig config) {
     List<PartitionDraft> ofGroups =
         drafts.stream()
-            .filter(
-                draft ->
-                    !draft.replicas().isEmpty()
-                        && draft.topicPartition().topic().equals(GroupPlacement.TOPIC))
+            .filter(draft ->
+                !draft.replicas().isEmpty()
+                    && draft.topicPartition().topic().equals(GroupPlacement.TOPIC))
             .toList();
     if (!ofGroups.isEmpty()) {
       Map<String, List<Finding>> misplaced =
@@ -91,13 +90,12 @@ public final class Readers {
             Stream.concat(
                 logs.topics().stream(),
                 drafts.stream().map(draft -> draft.topicPartition().topic())));
-    logs.readByGroup(
-        log ->
-            (group, partition) -> {
-              // The application of a changelog commits in other topics, which need not be compared.
-              streams.note(group);
-              return readers.get(partition);
-            });
+    logs.readByGroup(log ->
+        (group, partition) -> {
+          // The application of a changelog commits in other topics, which need not be compared.
+          streams.note(group);
+          return readers.get(partition);
+        });
     for (PartitionDraft draft : drafts) {
       if (!draft.replicas().isEmpty()) {
         readers.get(draft.partition()).finish(exhibits);

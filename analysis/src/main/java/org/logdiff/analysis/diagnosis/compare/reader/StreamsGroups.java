@@ -47,11 +47,9 @@ final class StreamsGroups {
         disputes.with(
             applicationOf(draft.topicPartition().topic())
                 .filter(any -> known.isOf(Application.Framework.STREAMS))
-                .map(
-                    id ->
-                        known.withApplication(
-                            new Application(Application.Framework.STREAMS, Shown.group(id)),
-                            List.of()))
+                .map(id ->
+                    known.withApplication(
+                        new Application(Application.Framework.STREAMS, Shown.group(id)), List.of()))
                 .orElse(known)));
   }
 

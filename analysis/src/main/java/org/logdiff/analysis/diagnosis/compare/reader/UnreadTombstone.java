@@ -49,16 +49,14 @@ record UnreadTombstone(GroupPosition position, String why) {
     // The possible offsets can reach beyond the outage, so they alone do not count against a group
     // that was reading when the replica returned.
     return Optional.ofNullable(beforeReturn)
-        .filter(
-            position ->
-                position.offset() <= likeliest
-                    || (position.offset() <= possible.last()
-                        && position.atMs() < records.returnedMs() - Passage.FETCHED_AHEAD_MS))
-        .map(
-            position ->
-                new UnreadTombstone(
-                    position,
-                    "no commit shows that it reached the tombstone before the leader compacted that away"));
+        .filter(position ->
+            position.offset() <= likeliest
+                || (position.offset() <= possible.last()
+                    && position.atMs() < records.returnedMs() - Passage.FETCHED_AHEAD_MS))
+        .map(position ->
+            new UnreadTombstone(
+                position,
+                "no commit shows that it reached the tombstone before the leader compacted that away"));
   }
 
   /** Whether the group had passed the value at an offset by then. */

@@ -40,9 +40,8 @@ final class AbsentReplicas {
     boolean isShutDown =
         replicas.stream().anyMatch(AbsentReplicas::isShutDown)
             && replicas.stream()
-                .allMatch(
-                    replica ->
-                        isShutDown(replica) || (isBehind(replica) && !replica.copy().stillRuns()));
+                .allMatch(replica ->
+                    isShutDown(replica) || (isBehind(replica) && !replica.copy().stillRuns()));
     if (outOfIsr.isEmpty() || isShutDown) {
       return replicas.stream()
           .filter(replica -> isBehind(replica) || (isShutDown(replica) && isAnyRunning()))
@@ -52,17 +51,14 @@ final class AbsentReplicas {
     List<AbsentReplica> absent = new ArrayList<>();
     outOfIsr
         .get()
-        .forEach(
-            (node, leftMs) ->
-                absent.add(
-                    replicas.stream()
-                        .filter(replica -> replica.nodeId().equals(Optional.of(node)))
-                        .findFirst()
-                        .map(replica -> given(replica, true))
-                        .orElseGet(
-                            () ->
-                                absent(
-                                    new BrokerId.Node(node, false).text(), true, leftMs, false))));
+        .forEach((node, leftMs) ->
+            absent.add(
+                replicas.stream()
+                    .filter(replica -> replica.nodeId().equals(Optional.of(node)))
+                    .findFirst()
+                    .map(replica -> given(replica, true))
+                    .orElseGet(
+                        () -> absent(new BrokerId.Node(node, false).text(), true, leftMs, false))));
     return absent;
   }
 

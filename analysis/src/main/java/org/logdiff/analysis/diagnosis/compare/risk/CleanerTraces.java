@@ -53,12 +53,11 @@ final class CleanerTraces implements SegmentTimes {
 
     void flush() {
       synchronized (CleanerTraces.this) {
-        latest.forEach(
-            (key, ms) -> {
-              int r = (int) (key >>> Integer.SIZE);
-              int segment = key.intValue();
-              latestMs[r][segment] = Math.max(latestMs[r][segment], ms);
-            });
+        latest.forEach((key, ms) -> {
+          int r = (int) (key >>> Integer.SIZE);
+          int segment = key.intValue();
+          latestMs[r][segment] = Math.max(latestMs[r][segment], ms);
+        });
       }
       latest.clear();
     }

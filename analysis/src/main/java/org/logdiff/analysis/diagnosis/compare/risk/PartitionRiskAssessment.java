@@ -235,23 +235,21 @@ public final class PartitionRiskAssessment {
         !records.isEmpty()
                 || !AffectedTransaction.among(news, AffectedTransaction::hasRecordsAtRisk).isEmpty()
                 || ofReplicas.stream()
-                    .anyMatch(
-                        finding ->
-                            finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL
-                                && !(finding.kind() == FindingKind.VALUE_OUTLIVES_TOMBSTONE
-                                    && finding.mayBeOfIncompleteCopy())
-                                && finding.kind() != FindingKind.POSSIBLY_MISSING_BEGINNING)
+                    .anyMatch(finding ->
+                        finding.kind() != FindingKind.POSSIBLY_COMMITTED_TAIL
+                            && !(finding.kind() == FindingKind.VALUE_OUTLIVES_TOMBSTONE
+                                && finding.mayBeOfIncompleteCopy())
+                            && finding.kind() != FindingKind.POSSIBLY_MISSING_BEGINNING)
             ? PartitionRisk.Answer.AT_RISK
             : isOpen ? PartitionRisk.Answer.UNDETERMINED : PartitionRisk.Answer.NOT_AT_RISK;
     List<Finding> errors =
         news.stream()
-            .filter(
-                f ->
-                    f.kind().severity() == Severity.ERROR
-                        && KindMeaning.of(f) != KindMeaning.GONE_BEFORE_CATCH_UP
-                        && !isLostAtStart(f)
-                        && f.kind() != FindingKind.VALUE_OUTLIVES_TOMBSTONE
-                        && !KindTable.lacksBeginning(f))
+            .filter(f ->
+                f.kind().severity() == Severity.ERROR
+                    && KindMeaning.of(f) != KindMeaning.GONE_BEFORE_CATCH_UP
+                    && !isLostAtStart(f)
+                    && f.kind() != FindingKind.VALUE_OUTLIVES_TOMBSTONE
+                    && !KindTable.lacksBeginning(f))
             .toList();
     return new PartitionRisk(
         draft.partition(),
@@ -317,11 +315,10 @@ public final class PartitionRiskAssessment {
     for (Finding finding : draft.findings()) {
       boolean isListed =
           records.stream()
-              .anyMatch(
-                  record ->
-                      record.findingKind() == finding.kind()
-                          && finding.candidateOffsets().stream()
-                              .anyMatch(range -> range.contains(record.offset())));
+              .anyMatch(record ->
+                  record.findingKind() == finding.kind()
+                      && finding.candidateOffsets().stream()
+                          .anyMatch(range -> range.contains(record.offset())));
       if (KindMeaning.of(finding) == KindMeaning.GONE_BEFORE_CATCH_UP
           || isLostAtStart(finding)
           || ((KindTable.lacksBeginning(finding)
@@ -352,11 +349,10 @@ public final class PartitionRiskAssessment {
         values.put(same, value);
         byValue.computeIfAbsent(same, s -> new ArrayList<>()).add(names.get(r));
       }
-      values.forEach(
-          (same, value) ->
-              settings.add(
-                  new PartitionRisk.Setting(
-                      byValue.get(same), key.kafkaName(), value.text(), value.from())));
+      values.forEach((same, value) ->
+          settings.add(
+              new PartitionRisk.Setting(
+                  byValue.get(same), key.kafkaName(), value.text(), value.from())));
     }
     return settings;
   }

@@ -77,18 +77,14 @@ final class StalledCleaner {
             + base
             + (isPinned ? ", before the transaction that is open since offset " + stable : ""),
         steps,
-        FindingDetail.of(
-            it ->
-                it.cleaner =
-                    new CleanerFacts(
-                        isPinned,
-                        obstacle
-                            .map(
-                                batch ->
-                                    batch.isDamaged()
-                                        ? Obstacle.DAMAGED_BATCH
-                                        : Obstacle.LARGE_BATCH)
-                            .orElse(Obstacle.NONE))));
+        FindingDetail.of(it ->
+            it.cleaner =
+                new CleanerFacts(
+                    isPinned,
+                    obstacle
+                        .map(batch ->
+                            batch.isDamaged() ? Obstacle.DAMAGED_BATCH : Obstacle.LARGE_BATCH)
+                        .orElse(Obstacle.NONE))));
   }
 
   private List<Step> traces(int r, DuePass due) {

@@ -38,14 +38,13 @@ final class TimeIndexTimes implements SegmentTimes {
       Replica replica = replicas.get(r);
       latestMs[r] =
           replica.segments().stream()
-              .mapToLong(
-                  segment ->
-                      // A closed segment's entry was read when the segment was opened.
-                      segment
-                          .extent()
-                          .lastTimed()
-                          .map(TimeIndexEntry::timestamp)
-                          .orElseGet(() -> lastTimestamp(replica, segment)))
+              .mapToLong(segment ->
+                  // A closed segment's entry was read when the segment was opened.
+                  segment
+                      .extent()
+                      .lastTimed()
+                      .map(TimeIndexEntry::timestamp)
+                      .orElseGet(() -> lastTimestamp(replica, segment)))
               .toArray();
     }
     return latestMs[r];

@@ -85,27 +85,25 @@ public final class DeletedSegments implements AutoCloseable {
     }
     tombstones.add(suspects.size());
     Map<Long, NavigableMap<Long, ProducerEvent>> ends = new HashMap<>();
-    forEachBatch(
-        (replica, file, batch) -> {
-          if (batch.isControl() && ProducerEvents.eventOf(batch, 0).kind().isEnd()) {
-            ends.computeIfAbsent(batch.producerId(), id -> new TreeMap<>())
-                .putIfAbsent(batch.baseOffset(), ProducerEvents.eventOf(batch, 0));
-          }
-        });
+    forEachBatch((replica, file, batch) -> {
+      if (batch.isControl() && ProducerEvents.eventOf(batch, 0).kind().isEnd()) {
+        ends.computeIfAbsent(batch.producerId(), id -> new TreeMap<>())
+            .putIfAbsent(batch.baseOffset(), ProducerEvents.eventOf(batch, 0));
+      }
+    });
     RecordCursor records = new RecordCursor();
-    forEachBatch(
-        (replica, file, batch) -> {
-          if (files.isEmpty() || !files.get(files.size() - 1).getValue().equals(file)) {
-            files.add(Map.entry(replica, file));
-          }
-          if (!batch.isControl() && records.open(batch.array(), batch.at())) {
-            noteTombstones(
-                suspects,
-                batch,
-                records,
-                ends.getOrDefault(batch.producerId(), Collections.emptyNavigableMap()));
-          }
-        });
+    forEachBatch((replica, file, batch) -> {
+      if (files.isEmpty() || !files.get(files.size() - 1).getValue().equals(file)) {
+        files.add(Map.entry(replica, file));
+      }
+      if (!batch.isControl() && records.open(batch.array(), batch.at())) {
+        noteTombstones(
+            suspects,
+            batch,
+            records,
+            ends.getOrDefault(batch.producerId(), Collections.emptyNavigableMap()));
+      }
+    });
   }
 
   private void noteTombstones(
@@ -183,25 +181,24 @@ public final class DeletedSegments implements AutoCloseable {
   public DeletedBatches batches() {
     List<ProducerEvent> ends = new ArrayList<>();
     List<OffsetRange> offsets = new ArrayList<>();
-    forEachBatch(
-        (replica, file, batch) -> {
-          offsets.add(new OffsetRange(batch.baseOffset(), batch.lastOffset()));
-          if (batch.isControl() && !markers.containsKey(batch.baseOffset())) {
-            ProducerEvent event = ProducerEvents.eventOf(batch, 0);
-            if (event.kind().isEnd()) {
-              ends.add(event);
-              markers.put(
+    forEachBatch((replica, file, batch) -> {
+      offsets.add(new OffsetRange(batch.baseOffset(), batch.lastOffset()));
+      if (batch.isControl() && !markers.containsKey(batch.baseOffset())) {
+        ProducerEvent event = ProducerEvents.eventOf(batch, 0);
+        if (event.kind().isEnd()) {
+          ends.add(event);
+          markers.put(
+              event.firstOffset(),
+              found(
+                  replica,
+                  file,
+                  batch.position(),
+                  batch.length(),
                   event.firstOffset(),
-                  found(
-                      replica,
-                      file,
-                      batch.position(),
-                      batch.length(),
-                      event.firstOffset(),
-                      "the marker"));
-            }
-          }
-        });
+                  "the marker"));
+        }
+      }
+    });
     return new DeletedBatches(ends, OffsetRanges.of(offsets));
   }
 

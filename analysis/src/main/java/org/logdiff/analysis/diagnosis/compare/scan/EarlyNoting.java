@@ -24,10 +24,9 @@ final class EarlyNoting {
     this.replicas = replicas;
     aborted =
         replicas.stream()
-            .map(
-                replica ->
-                    new AbortIndex(
-                        LazyList.map(replica.abortedTransactions(), Replica.AbortedIn::entry)))
+            .map(replica ->
+                new AbortIndex(
+                    LazyList.map(replica.abortedTransactions(), Replica.AbortedIn::entry)))
             .toList();
   }
 

@@ -42,10 +42,9 @@ public final class ProducerSequences {
   /** Whether these gaps, by producer id, may be asked about. */
   public boolean covers(Map<Long, OffsetRanges> gapsOf) {
     return gapsOf.entrySet().stream()
-        .allMatch(
-            gaps ->
-                asked.containsKey(gaps.getKey())
-                    && gaps.getValue().without(asked.get(gaps.getKey())).isEmpty());
+        .allMatch(gaps ->
+            asked.containsKey(gaps.getKey())
+                && gaps.getValue().without(asked.get(gaps.getKey())).isEmpty());
   }
 
   /** Takes the next chunk's batches. */
@@ -59,11 +58,10 @@ public final class ProducerSequences {
   public void finish() {
     byProducer
         .values()
-        .forEach(
-            list ->
-                list.sort(
-                    Comparator.comparingLong(SequenceScan.SequencedBatch::firstOffset)
-                        .thenComparingLong(SequenceScan.SequencedBatch::lastOffset)));
+        .forEach(list ->
+            list.sort(
+                Comparator.comparingLong(SequenceScan.SequencedBatch::firstOffset)
+                    .thenComparingLong(SequenceScan.SequencedBatch::lastOffset)));
   }
 
   /** Of some gaps, those that can hold a record of a producer; all if nothing speaks against it. */
@@ -123,11 +121,10 @@ public final class ProducerSequences {
   private boolean endsWith(long producerId, SequenceScan.SequencedBatch last) {
     return lastSnapshots
         .computeIfAbsent(producerId, this::inLastSnapshot)
-        .filter(
-            latest ->
-                latest.offset > last.lastOffset()
-                    && latest.entry.lastOffset() == last.lastOffset()
-                    && latest.entry.epoch() == last.producerEpoch())
+        .filter(latest ->
+            latest.offset > last.lastOffset()
+                && latest.entry.lastOffset() == last.lastOffset()
+                && latest.entry.epoch() == last.producerEpoch())
         .isPresent();
   }
 

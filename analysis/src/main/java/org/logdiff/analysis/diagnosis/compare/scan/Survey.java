@@ -226,10 +226,9 @@ public final class Survey implements AutoCloseable {
   }
 
   private void discount(MisplacedSide side) {
-    conflicts.removeIf(
-        conflict ->
-            side.has(conflict.replica(), conflict.offset())
-                || side.has(conflict.other(), conflict.offset()));
+    conflicts.removeIf(conflict ->
+        side.has(conflict.replica(), conflict.offset())
+            || side.has(conflict.other(), conflict.offset()));
     for (int p = 0; p < replicas.size(); p++) {
       for (int q = 0; q < replicas.size(); q++) {
         partedAt[p][q] = side.has(p, partedAt[p][q]) ? Long.MAX_VALUE : partedAt[p][q];

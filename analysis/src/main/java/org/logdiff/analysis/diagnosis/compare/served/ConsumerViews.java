@@ -88,10 +88,9 @@ final class ConsumerViews implements RecordViews {
   /** The replicas on which a transaction is open that has ended on another replica. */
   Set<Integer> stuck() {
     return IntStream.range(0, replicas)
-        .filter(
-            r ->
-                transactions[r].openTransactions().entrySet().stream()
-                    .anyMatch(open -> !isOpenEverywhere(open.getKey(), open.getValue())))
+        .filter(r ->
+            transactions[r].openTransactions().entrySet().stream()
+                .anyMatch(open -> !isOpenEverywhere(open.getKey(), open.getValue())))
         .boxed()
         .collect(Collectors.toUnmodifiableSet());
   }

@@ -81,15 +81,14 @@ public record Abort(String partition, List<View> views, AbortCause cause, Agreem
       groups.computeIfAbsent(unended, any -> new ArrayList<>()).add(view);
     }
     return groups.entrySet().stream()
-        .map(
-            group ->
-                new Abort(
-                    partition,
-                    group.getValue(),
-                    cause,
-                    group.getKey().isEmpty()
-                        ? Agreement.DIFFERS_ELSEWHERE
-                        : Agreement.LACKS_EARLIER_MARKER))
+        .map(group ->
+            new Abort(
+                partition,
+                group.getValue(),
+                cause,
+                group.getKey().isEmpty()
+                    ? Agreement.DIFFERS_ELSEWHERE
+                    : Agreement.LACKS_EARLIER_MARKER))
         .sorted(Comparator.comparing(Abort::agreement))
         .toList();
   }

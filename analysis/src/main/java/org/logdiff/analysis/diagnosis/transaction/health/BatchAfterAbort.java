@@ -30,10 +30,9 @@ public final class BatchAfterAbort {
   public static Optional<BatchAfterAbort> among(List<ProducerBatch> batches, long firstOffset) {
     return IntStream.range(1, batches.size())
         .filter(index -> batches.get(index).firstOffset() == firstOffset)
-        .filter(
-            index ->
-                batches.get(index - 1).type() == ProducerBatch.Type.ABORT
-                    && batches.get(index - 1).epoch() == batches.get(index).epoch())
+        .filter(index ->
+            batches.get(index - 1).type() == ProducerBatch.Type.ABORT
+                && batches.get(index - 1).epoch() == batches.get(index).epoch())
         .mapToObj(index -> new BatchAfterAbort(batches, index))
         .findFirst()
         .filter(each -> each.isStampedBeforeAbort() && !each.mayBeRepeated());
@@ -74,10 +73,9 @@ public final class BatchAfterAbort {
    */
   long usualLagMs(IntFunction<Optional<Long>> startMsOf) {
     return earlierData()
-        .mapToLong(
-            index ->
-                startMsOf.apply(index).orElse(batches.get(index + 1).lastMs())
-                    - batches.get(index).firstMs())
+        .mapToLong(index ->
+            startMsOf.apply(index).orElse(batches.get(index + 1).lastMs())
+                - batches.get(index).firstMs())
         .reduce(0, Math::max);
   }
 

@@ -50,13 +50,12 @@ public record ComparedOpenData(
             .toList();
     OpenData.Marker markerBefore =
         before(open.firstOffset(), isOwn.and(ComparedOpenData::isMarker))
-            .map(
-                marker ->
-                    new OpenData.Marker(
-                        marker.firstOffset(),
-                        marker.producerEpoch(),
-                        marker.lastTimestamp(),
-                        marker.kind().isEnd() ? marker.kind() == ProducerEvent.Kind.COMMIT : null))
+            .map(marker ->
+                new OpenData.Marker(
+                    marker.firstOffset(),
+                    marker.producerEpoch(),
+                    marker.lastTimestamp(),
+                    marker.kind().isEnd() ? marker.kind() == ProducerEvent.Kind.COMMIT : null))
             .orElse(null);
     Set<Sign> signs =
         OpenData.signsOfLog(
@@ -104,9 +103,8 @@ public record ComparedOpenData(
     long start =
         from > 0 ? all.get(from).firstOffset() : Math.max(own.logStartOffset(), firstBatchOffset);
     RecentBatches recent =
-        new RecentBatches(
-            (after, before) ->
-                after + 1 < start || !ledger.gapsBetween(after, before, 1).isEmpty());
+        new RecentBatches((after, before) ->
+            after + 1 < start || !ledger.gapsBetween(after, before, 1).isEmpty());
     all.subList(
             from, ProducerEvents.firstAbove(all, Math.max(open.firstOffset(), open.lastOffset())))
         .forEach(

@@ -139,12 +139,11 @@ public final class Coordinators {
       TransactionCoordinatorLog log, CoordinatorEntry entry, PartitionEvent election) {
     return log.currentAsOfMs(entry.producerId()) < election.timestampMs()
         && copies().sourcesOf(entry.log()).stream()
-            .mapToLong(
-                each ->
-                    each.logDir()
-                        .nodeId()
-                        .map(node -> copies().metadataEndOf(node).offset())
-                        .orElse(-1L))
+            .mapToLong(each ->
+                each.logDir()
+                    .nodeId()
+                    .map(node -> copies().metadataEndOf(node).offset())
+                    .orElse(-1L))
             .allMatch(offset -> 0 <= offset && offset < election.at().offset());
   }
 
@@ -195,10 +194,9 @@ public final class Coordinators {
     long copiedMs = coverage.asOfMs() - OutlookJudge.CLOCKS_APART_MS;
     return isFetchedLater
         || coverage.checkpoints().stream()
-            .anyMatch(
-                checkpoint ->
-                    checkpoint.highWatermarks().offset(partition).orElse(-1) > data.lastOffset()
-                        && isOfCoordinator(number, checkpoint))
+            .anyMatch(checkpoint ->
+                checkpoint.highWatermarks().offset(partition).orElse(-1) > data.lastOffset()
+                    && isOfCoordinator(number, checkpoint))
         // The first comparison spares most transactions the alignment.
         || (copiedMs > writtenByMs
             && copiedMs - new OpenDataOwners(log, partition, data, false).coordinatorLeadMs()
@@ -212,15 +210,13 @@ public final class Coordinators {
   private boolean isOfCoordinator(int number, StateCoverage.Checkpoint checkpoint) {
     Optional<PartitionEvent> led =
         Optional.ofNullable(partitions().get(number))
-            .flatMap(
-                history ->
-                    history.events().stream()
-                        .filter(event -> event.leader() >= 0)
-                        .reduce((earlier, later) -> later));
-    return led.filter(
-            event ->
-                event.leader() == checkpoint.nodeId()
-                    && event.leaderEpoch() == checkpoint.leaderEpoch())
+            .flatMap(history ->
+                history.events().stream()
+                    .filter(event -> event.leader() >= 0)
+                    .reduce((earlier, later) -> later));
+    return led.filter(event ->
+            event.leader() == checkpoint.nodeId()
+                && event.leaderEpoch() == checkpoint.leaderEpoch())
         .isPresent();
   }
 
@@ -274,11 +270,10 @@ public final class Coordinators {
   /** Whether a broker has registered between two offsets of the metadata log. */
   private boolean hasRegistered(int node, long afterOffset, long beforeOffset) {
     return metadata().brokerEvents(node).stream()
-        .anyMatch(
-            event ->
-                event.kind() == BrokerEvent.Kind.REGISTERED
-                    && event.at().offset() > afterOffset
-                    && event.at().offset() < beforeOffset);
+        .anyMatch(event ->
+            event.kind() == BrokerEvent.Kind.REGISTERED
+                && event.at().offset() > afterOffset
+                && event.at().offset() < beforeOffset);
   }
 
   /**

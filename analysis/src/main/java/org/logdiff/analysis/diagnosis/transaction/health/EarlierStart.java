@@ -95,15 +95,13 @@ record EarlierStart(
   private boolean isSuggestedByTimestamps() {
     return BatchAfterAbort.among(data.batches(), data.firstOffset())
         .filter(batch -> batch.isOlderThan(latestStartMs()))
-        .filter(
-            batch ->
-                batch.isOlderThan(
-                    startMs()
-                        - 2 * Math.max(data.lastBatchLagMs(), batch.usualLagMs(owners::startMsOf))))
-        .filter(
-            batch ->
-                batch.sentMs() < previousDecidedMs().orElse(batch.abortMs() - ClockSkew.CLOSE_MS)
-                    && data.first().brokerBeforeMs() <= startMs() + ClockSkew.ASSUMED_MS)
+        .filter(batch ->
+            batch.isOlderThan(
+                startMs()
+                    - 2 * Math.max(data.lastBatchLagMs(), batch.usualLagMs(owners::startMsOf))))
+        .filter(batch ->
+            batch.sentMs() < previousDecidedMs().orElse(batch.abortMs() - ClockSkew.CLOSE_MS)
+                && data.first().brokerBeforeMs() <= startMs() + ClockSkew.ASSUMED_MS)
         .isPresent();
   }
 
@@ -162,11 +160,10 @@ record EarlierStart(
     boolean isWithinData = data.first().latestMs() <= data.last().brokerBeforeMs();
     return owners
         .measuredSkew()
-        .filter(
-            each ->
-                each.marker().leaderEpoch() == leaderEpoch
-                    && (isWithinData || !data.has(OpenData.Sign.MARKER_MAY_BE_LOST))
-                    && each.marker().coordinatorEpoch() == entry.leaderEpoch())
+        .filter(each ->
+            each.marker().leaderEpoch() == leaderEpoch
+                && (isWithinData || !data.has(OpenData.Sign.MARKER_MAY_BE_LOST))
+                && each.marker().coordinatorEpoch() == entry.leaderEpoch())
         .map(each -> each.skew().drifted(latestStartMs() - each.marker().lastMs()))
         .map(skew -> Math.min(widestMs, ClockSkew.ASSUMED_MS + Math.max(0, -skew.leastMs())))
         .orElse(unmeasuredMs);

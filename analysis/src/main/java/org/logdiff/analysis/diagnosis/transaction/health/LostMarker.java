@@ -45,12 +45,11 @@ public record LostMarker(
   /** Empty if the finding is about no lost marker. */
   public static Stream<LostMarker> of(Finding finding, Assessment partition) {
     return AffectedTransaction.of(finding).stream()
-        .flatMap(
-            transaction ->
-                partition.replicas().stream()
-                    .map(AssessedReplica::name)
-                    .filter(replica -> transaction.servedBy(replica).isPresent())
-                    .map(replica -> of(transaction, partition.partition(), replica)));
+        .flatMap(transaction ->
+            partition.replicas().stream()
+                .map(AssessedReplica::name)
+                .filter(replica -> transaction.servedBy(replica).isPresent())
+                .map(replica -> of(transaction, partition.partition(), replica)));
   }
 
   private static LostMarker of(AffectedTransaction transaction, String partition, String replica) {
@@ -80,21 +79,20 @@ public record LostMarker(
       String partition, String replica, List<LostOnAll> losses, List<Outlook> outlooks) {
     return LostOnAllFindings.confirmed(losses, outlooks)
         .filter(loss -> !loss.isHarmless())
-        .map(
-            loss ->
-                new LostMarker(
-                    partition,
-                    replica,
-                    FindingKind.MARKER_LOST_ON_ALL_REPLICAS,
-                    lackOf(loss),
-                    MarkerCertainty.onAllReplicas(lackOf(loss)),
-                    loss.producerId(),
-                    loss.transactionalId(),
-                    loss.isDataGone() ? null : loss.offsets(),
-                    null,
-                    loss.summary(),
-                    loss.effect(),
-                    loss.cause()));
+        .map(loss ->
+            new LostMarker(
+                partition,
+                replica,
+                FindingKind.MARKER_LOST_ON_ALL_REPLICAS,
+                lackOf(loss),
+                MarkerCertainty.onAllReplicas(lackOf(loss)),
+                loss.producerId(),
+                loss.transactionalId(),
+                loss.isDataGone() ? null : loss.offsets(),
+                null,
+                loss.summary(),
+                loss.effect(),
+                loss.cause()));
   }
 
   private static Lack lackOf(LostOnAll loss) {

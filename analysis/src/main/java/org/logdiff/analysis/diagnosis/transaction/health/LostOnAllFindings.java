@@ -120,26 +120,23 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
             Stream.concat(
                     loss.proof().assumptions().stream(),
                     Stream.of(ClockSkew.WITHIN_MARGIN)
-                        .filter(
-                            any ->
-                                loss.isOpen()
-                                    && (!loss.isProven() || loss.proof().assumptions().isEmpty())))
+                        .filter(any ->
+                            loss.isOpen()
+                                && (!loss.isProven() || loss.proof().assumptions().isEmpty())))
                 .distinct()
                 .toList())
         .effects(List.of(effect(loss, withRecords)))
         .exhibits(exhibits.toList())
         .detail(
             detail
-                .with(
-                    it -> {
-                      it.marker.isTransactionGone = loss.isDataGone();
-                      it.marker.beginsBelowLogStart |=
-                          loss.offsets().first() < loss.logStartOffset();
-                      it.marker.endsBelowLogStart = loss.isBelowLogStart();
-                      if (loss.isCommit() != null) {
-                        it.marker.lackedByAll = loss.isCommit() ? Lack.COMMIT : Lack.ABORT;
-                      }
-                    })
+                .with(it -> {
+                  it.marker.isTransactionGone = loss.isDataGone();
+                  it.marker.beginsBelowLogStart |= loss.offsets().first() < loss.logStartOffset();
+                  it.marker.endsBelowLogStart = loss.isBelowLogStart();
+                  if (loss.isCommit() != null) {
+                    it.marker.lackedByAll = loss.isCommit() ? Lack.COMMIT : Lack.ABORT;
+                  }
+                })
                 .with(
                     LossDetail.NONE
                         .withTransactionalId(loss.transactionalId())
@@ -161,23 +158,19 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
     // A broker forgets an open transaction if it starts without a snapshot above the log start.
     Stream<NotExamined> forgotten =
         losses.stream()
-            .filter(
-                loss ->
-                    loss.isOpen()
-                        && loss.isProven()
-                        && loss.isBelowLogStart()
-                        && Boolean.TRUE.equals(loss.isCommit()))
-            .filter(
-                loss ->
-                    outlooks.stream()
-                        .noneMatch(each -> each.data().producerId() == loss.producerId()))
-            .map(
-                loss ->
-                    LostOnAll.question(
-                        partition,
-                        loss.producerId(),
-                        loss.offsets(),
-                        "the committed records were deleted while they still lacked their marker, so ask the application's team to check for missing records"));
+            .filter(loss ->
+                loss.isOpen()
+                    && loss.isProven()
+                    && loss.isBelowLogStart()
+                    && Boolean.TRUE.equals(loss.isCommit()))
+            .filter(loss ->
+                outlooks.stream().noneMatch(each -> each.data().producerId() == loss.producerId()))
+            .map(loss ->
+                LostOnAll.question(
+                    partition,
+                    loss.producerId(),
+                    loss.offsets(),
+                    "the committed records were deleted while they still lacked their marker, so ask the application's team to check for missing records"));
     return Stream.concat(forgotten, perhapsStuck(partition, losses, outlooks)).toList();
   }
 
@@ -190,13 +183,12 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
     return losses.stream()
         .filter(loss -> loss.isOpen() && loss.question(partition).isEmpty())
         .filter(loss -> outlooks.stream().anyMatch(each -> isUnattributed(each, loss)))
-        .map(
-            loss ->
-                LostOnAll.question(
-                    partition,
-                    loss.producerId(),
-                    loss.offsets(),
-                    "the records are still open after a change of leader, and the copy of __transaction_state may be older than they are. Before the producer goes on, run logdiff txns --open with --bootstrap-server, and follow its plan"))
+        .map(loss ->
+            LostOnAll.question(
+                partition,
+                loss.producerId(),
+                loss.offsets(),
+                "the records are still open after a change of leader, and the copy of __transaction_state may be older than they are. Before the producer goes on, run logdiff txns --open with --bootstrap-server, and follow its plan"))
         .toList();
   }
 
@@ -212,16 +204,15 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
     return losses.stream()
         .filter(LostOnAll::isOpen)
         .filter(loss -> outlooks.stream().anyMatch(each -> leavesOpen(each, loss)))
-        .map(
-            loss ->
-                LostOnAll.question(
-                    partition,
-                    loss.producerId(),
-                    loss.offsets(),
-                    (loss.completedMs() == null
-                            ? "the coordinator runs no such transaction"
-                            : "the coordinator has completed the transaction")
-                        + ", and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Before the producer goes on, run logdiff txns --open on all brokers, best with --bootstrap-server, and follow its plan"));
+        .map(loss ->
+            LostOnAll.question(
+                partition,
+                loss.producerId(),
+                loss.offsets(),
+                (loss.completedMs() == null
+                        ? "the coordinator runs no such transaction"
+                        : "the coordinator has completed the transaction")
+                    + ", and the leader has changed. Either this copy is older than the marker, or consumers are stuck. Before the producer goes on, run logdiff txns --open on all brokers, best with --bootstrap-server, and follow its plan"));
   }
 
   private static boolean leavesOpen(Outlook outlook, LostOnAll loss) {

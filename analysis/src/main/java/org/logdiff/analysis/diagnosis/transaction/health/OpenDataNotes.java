@@ -35,11 +35,10 @@ public final class OpenDataNotes {
     OpenData data = outlook.data();
     boolean isAsked =
         losses.stream()
-            .anyMatch(
-                each ->
-                    each.producerId() == data.producerId()
-                        && each.isOpen()
-                        && each.question(partition).isPresent());
+            .anyMatch(each ->
+                each.producerId() == data.producerId()
+                    && each.isOpen()
+                    && each.question(partition).isPresent());
     if (!(outlook.isJoined() || outlook.mayBeJoined())
         || !outlook.lostOnAll().isEmpty()
         || isAsked) {

@@ -135,11 +135,10 @@ final class OpenDataOwners {
   long completedMs() {
     return match().owners().stream()
         .filter(this::hasEnded)
-        .mapToLong(
-            each ->
-                each.isCommit() != null
-                    ? each.times().isComplete() ? each.completedMs() : each.decidedMs()
-                    : Math.min(each.completedMs(), log.currentAsOfMs(data.producerId())))
+        .mapToLong(each ->
+            each.isCommit() != null
+                ? each.times().isComplete() ? each.completedMs() : each.decidedMs()
+                : Math.min(each.completedMs(), log.currentAsOfMs(data.producerId())))
         .max()
         .orElse(-1);
   }
@@ -174,10 +173,8 @@ final class OpenDataOwners {
   boolean mayBeCommitted() {
     return !log.of(data.producerId()).isEmpty()
         && match().owners().stream()
-            .anyMatch(
-                each ->
-                    hasEnded(each)
-                        && (match().isVetoed() || !Boolean.FALSE.equals(each.isCommit())));
+            .anyMatch(each ->
+                hasEnded(each) && (match().isVetoed() || !Boolean.FALSE.equals(each.isCommit())));
   }
 
   /** The entries of the last decided one. */

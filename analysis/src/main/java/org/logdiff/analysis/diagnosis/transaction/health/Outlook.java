@@ -243,10 +243,9 @@ public record Outlook(
 
   private boolean mayCoordinatorBeDown() {
     return missing.stream()
-        .anyMatch(
-            each ->
-                each.isBlocked()
-                    || (each.why() == MissingState.Why.ABSENT && data.has(OpenData.Sign.FETCHED)));
+        .anyMatch(each ->
+            each.isBlocked()
+                || (each.why() == MissingState.Why.ABSENT && data.has(OpenData.Sign.FETCHED)));
   }
 
   private Outlook with(Reason other, Boolean outcome, boolean abandoned) {
@@ -302,50 +301,43 @@ public record Outlook(
     FindingDetail stuck = known.with(it -> it.open.isAbandoned = isAbandoned);
     return switch (reason) {
       case LATE_DATA, NOT_RUNNING, FORGOTTEN, NO_COORDINATOR, EPOCH_EXHAUSTED ->
-          stuck.with(
-              it -> {
-                it.open.isOnAllReplicas = isOnAllReplicas;
-                it.open.joinsLaterTransaction = abortsAtMs != null;
-                it.open.mayBeCommitted = isForgottenOutcome();
-                it.open.mayHaveMarkerElsewhere = doReplicasDiffer;
-              });
+          stuck.with(it -> {
+            it.open.isOnAllReplicas = isOnAllReplicas;
+            it.open.joinsLaterTransaction = abortsAtMs != null;
+            it.open.mayBeCommitted = isForgottenOutcome();
+            it.open.mayHaveMarkerElsewhere = doReplicasDiffer;
+          });
       case MARKER_MISSED, CLEANER_PASSED, FINISHED ->
-          stuck.with(
-              it -> {
-                it.open.wasMarkerWritten = !isOnAllReplicas;
-                it.open.mayBeCommitted = isCommitted == null && mayBeCommitted;
-                it.open.joinsLaterTransaction =
-                    isJoined() && isOnAllReplicas && isCommitted != null;
-              });
+          stuck.with(it -> {
+            it.open.wasMarkerWritten = !isOnAllReplicas;
+            it.open.mayBeCommitted = isCommitted == null && mayBeCommitted;
+            it.open.joinsLaterTransaction = isJoined() && isOnAllReplicas && isCommitted != null;
+          });
       case MARKER_LOST_ON_ALL_REPLICAS ->
-          stuck.with(
-              it -> {
-                it.open.isLostInLeaderChange = true;
-                it.open.isOnAllReplicas = !doReplicasDiffer;
-                it.open.mayHaveMarkerElsewhere = doReplicasDiffer;
-                it.open.mayBeCommitted = isCommitted == null;
-                it.open.joinsLaterTransaction = abortsAtMs != null;
-              });
+          stuck.with(it -> {
+            it.open.isLostInLeaderChange = true;
+            it.open.isOnAllReplicas = !doReplicasDiffer;
+            it.open.mayHaveMarkerElsewhere = doReplicasDiffer;
+            it.open.mayBeCommitted = isCommitted == null;
+            it.open.joinsLaterTransaction = abortsAtMs != null;
+          });
       case BEGAN_EARLIER ->
-          known.with(
-              it -> {
-                it.open.mayBeCommitted = !seemsLate();
-                it.open.joinsLaterTransaction = true;
-                it.open.mayHaveMarkerElsewhere = doReplicasDiffer;
-              });
+          known.with(it -> {
+            it.open.mayBeCommitted = !seemsLate();
+            it.open.joinsLaterTransaction = true;
+            it.open.mayHaveMarkerElsewhere = doReplicasDiffer;
+          });
       case MAY_BE_COMMITTED ->
-          stuck.with(
-              it -> {
-                it.open.mayBeCommitted = true;
-                it.open.mayHaveMarkerElsewhere = !isOnAllReplicas;
-              });
+          stuck.with(it -> {
+            it.open.mayBeCommitted = true;
+            it.open.mayHaveMarkerElsewhere = !isOnAllReplicas;
+          });
       case MARKER_LOST_EARLIER ->
-          stuck.with(
-              it -> {
-                it.open.mayBeCommitted = isCommitted == null;
-                it.open.wasMarkerWritten = !isOnAllReplicas;
-                it.open.mayHaveMarkerElsewhere = !isOnAllReplicas;
-              });
+          stuck.with(it -> {
+            it.open.mayBeCommitted = isCommitted == null;
+            it.open.wasMarkerWritten = !isOnAllReplicas;
+            it.open.mayHaveMarkerElsewhere = !isOnAllReplicas;
+          });
 
       case REPLICAS_DIFFER, UNREADABLE, OUTDATED_SNAPSHOT ->
           known.with(it -> it.open.mayHaveMarkerElsewhere = true);

@@ -194,11 +194,10 @@ record OutlookFacts(
     boolean isEndedAcrossLeaders = hasEndedSince() && data.hasSeveralLeaders();
     return evidence
             .openLossesOf(data)
-            .anyMatch(
-                each ->
-                    each.isProven()
-                        || isEndedAcrossLeaders
-                        || each.doubt() == Doubt.MAY_HAVE_JOINED_NEXT)
+            .anyMatch(each ->
+                each.isProven()
+                    || isEndedAcrossLeaders
+                    || each.doubt() == Doubt.MAY_HAVE_JOINED_NEXT)
         || (coordinator.entry() != null && earlierStart().isSuggested());
   }
 

@@ -99,20 +99,19 @@ public final class OutlookJudge {
         && facts.owners().entries().stream()
             .reduce((earlier, later) -> later)
             .filter(last -> last.status().isComplete())
-            .filter(
-                last ->
-                    facts
-                        .evidence()
-                        .log()
-                        .coverage()
-                        .get(last.log().partition())
-                        .showsNewerThan(
-                            last.log(),
-                            last.offset(),
-                            facts.evidence().partition(),
-                            nodeId,
-                            facts.data().lastOffset(),
-                            logEndOffset))
+            .filter(last ->
+                facts
+                    .evidence()
+                    .log()
+                    .coverage()
+                    .get(last.log().partition())
+                    .showsNewerThan(
+                        last.log(),
+                        last.offset(),
+                        facts.evidence().partition(),
+                        nodeId,
+                        facts.data().lastOffset(),
+                        logEndOffset))
             .isPresent();
   }
 

@@ -50,11 +50,10 @@ public record PendingOffsets(String group, List<String> partitions) {
         while (records.next()) {
           OffsetCommitRecord.decode(records)
               .value()
-              .ifPresent(
-                  commit ->
-                      groups
-                          .computeIfAbsent(commit.group(), group -> new TreeSet<>())
-                          .add(new TopicPartition(commit.topic(), commit.partition())));
+              .ifPresent(commit ->
+                  groups
+                      .computeIfAbsent(commit.group(), group -> new TreeSet<>())
+                      .add(new TopicPartition(commit.topic(), commit.partition())));
         }
       }
     }
@@ -71,10 +70,9 @@ public record PendingOffsets(String group, List<String> partitions) {
 
   private static List<PendingOffsets> listed(Map<String, SortedSet<TopicPartition>> groups) {
     return groups.entrySet().stream()
-        .map(
-            each ->
-                new PendingOffsets(
-                    each.getKey(), each.getValue().stream().map(Object::toString).toList()))
+        .map(each ->
+            new PendingOffsets(
+                each.getKey(), each.getValue().stream().map(Object::toString).toList()))
         .toList();
   }
 }

@@ -21,9 +21,8 @@ record SuspectedLosses(List<LostOnAll> parts) {
             ? List.of()
             : evidence
                 .openLossesOf(data)
-                .map(
-                    each ->
-                        isLogNewer ? Objects.requireNonNullElse(each.ifLogIsNewer(), each) : each)
+                .map(each ->
+                    isLogNewer ? Objects.requireNonNullElse(each.ifLogIsNewer(), each) : each)
                 .toList());
   }
 

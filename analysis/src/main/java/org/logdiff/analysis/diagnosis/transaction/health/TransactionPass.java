@@ -171,16 +171,15 @@ public final class TransactionPass {
   /** A producer snapshot can show data that lies further on. */
   private void brokerTime(SegmentCursor batch) {
     brokerMs = batch.maxTimestamp();
-    awaitingMarker.removeIf(
-        each -> {
-          boolean isPassed = each.lastOffset <= batch.lastOffset();
-          if (isPassed) {
-            each.brokerTimeFollows(brokerMs);
-          } else if (each.hasData) {
-            each.brokerTimeFollowsFirst(brokerMs);
-          }
-          return isPassed;
-        });
+    awaitingMarker.removeIf(each -> {
+      boolean isPassed = each.lastOffset <= batch.lastOffset();
+      if (isPassed) {
+        each.brokerTimeFollows(brokerMs);
+      } else if (each.hasData) {
+        each.brokerTimeFollowsFirst(brokerMs);
+      }
+      return isPassed;
+    });
   }
 
   /** Takes bytes that are no intact batch. */

@@ -52,11 +52,10 @@ record UnattributedData(
   /** Two clean elections leave an idle partition with the same leader epochs as an outage does. */
   private boolean wasOpenInOutage() {
     return suspected.stream()
-            .anyMatch(
-                each ->
-                    data.hasSeveralLeaders()
-                        ? each.doubt() != Doubt.NO_SIGN_OF_LOSS
-                        : each.doubt() == Doubt.MAY_BE_LATE_DATA)
+            .anyMatch(each ->
+                data.hasSeveralLeaders()
+                    ? each.doubt() != Doubt.NO_SIGN_OF_LOSS
+                    : each.doubt() == Doubt.MAY_BE_LATE_DATA)
         && (data.hasSeveralLeaders() || mayCoordinatorBeBlocked);
   }
 

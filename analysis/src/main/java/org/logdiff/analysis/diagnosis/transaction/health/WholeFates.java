@@ -28,11 +28,10 @@ public record WholeFates(
     return open.stream()
         .filter(each -> each.partition().equals(partition))
         .map(Open::outlook)
-        .filter(
-            each ->
-                each.data().producerId() == producerId
-                    && each.data().firstOffset() <= offset
-                    && offset <= each.data().lastOffset())
+        .filter(each ->
+            each.data().producerId() == producerId
+                && each.data().firstOffset() <= offset
+                && offset <= each.data().lastOffset())
         .findFirst();
   }
 

@@ -177,12 +177,11 @@ public record InterruptedData(
   List<InterruptedData> gapsAfter() {
     return stretches.stream()
         .filter(each -> each.hasGapAfter && !isOpen() && !isEndedBySameLeader)
-        .flatMap(
-            each ->
-                batches.stream()
-                    .filter(next -> next.firstOffset() > each.offsets.last())
-                    .limit(1)
-                    .map(next -> each.gapUntil(next.firstOffset())))
+        .flatMap(each ->
+            batches.stream()
+                .filter(next -> next.firstOffset() > each.offsets.last())
+                .limit(1)
+                .map(next -> each.gapUntil(next.firstOffset())))
         .map(gap -> goneFrom(gap, producerId, markerBefore, batches))
         .toList();
   }

@@ -245,11 +245,10 @@ public final class InterruptionScan {
       producer.gapBeforeOpen = before.orElse(null);
       before
           .filter(any -> collectsGaps)
-          .ifPresent(
-              gap ->
-                  found.add(
-                      InterruptedData.goneFrom(
-                          gap, producerId, producer.marker, producer.recent.around())));
+          .ifPresent(gap ->
+              found.add(
+                  InterruptedData.goneFrom(
+                      gap, producerId, producer.marker, producer.recent.around())));
     }
   }
 
@@ -487,25 +486,23 @@ public final class InterruptionScan {
     replica.leaderEpochs().entries().stream()
         .filter(entry -> entry.startOffset() == replica.logEndOffset())
         .forEach(entry -> leaderEpoch(entry.startOffset(), entry.epoch()));
-    producers.forEach(
-        (producerId, producer) -> {
-          collectAtChange(producerId, producer, replica.logEndOffset());
-          if (producer.open != null) {
-            endStretch(producer.open, replica.logEndOffset(), true);
-            collect(
-                producerId,
-                producer,
-                new Ended(producer.open, producer.marker, producer.bump, null),
-                false);
-          }
-          producer.recent.settle();
-        });
+    producers.forEach((producerId, producer) -> {
+      collectAtChange(producerId, producer, replica.logEndOffset());
+      if (producer.open != null) {
+        endStretch(producer.open, replica.logEndOffset(), true);
+        collect(
+            producerId,
+            producer,
+            new Ended(producer.open, producer.marker, producer.bump, null),
+            false);
+      }
+      producer.recent.settle();
+    });
     collectDeleted(replica.untilNextStart());
     gapBetween(-1, replica.logEndOffset())
         .filter(any -> collectsGaps)
-        .ifPresent(
-            gap ->
-                found.add(InterruptedData.ofOtherProducers(gap, Set.copyOf(producers.keySet()))));
+        .ifPresent(gap ->
+            found.add(InterruptedData.ofOtherProducers(gap, Set.copyOf(producers.keySet()))));
     return found.stream()
         .sorted(Comparator.comparingLong(data -> data.last().offsets().last()))
         .toList();

@@ -67,11 +67,9 @@ final class LateData implements OtherCause {
     return data.batches().stream()
         .filter(each -> each.epoch() == data.epoch())
         .limit(1)
-        .anyMatch(
-            first ->
-                first.isDataIn(suspect.stretches().get(0).offsets())
-                    && (!first.followsGap()
-                        || new SecondWitnesses(suspect).isCommittedElsewhere()));
+        .anyMatch(first ->
+            first.isDataIn(suspect.stretches().get(0).offsets())
+                && (!first.followsGap() || new SecondWitnesses(suspect).isCommittedElsewhere()));
   }
 
   /** Whether a transaction that can have had the data ended without a leader. */

@@ -194,32 +194,27 @@ public record LeaderHistory(
   @Override
   public boolean hasOutlivedFencing(int epoch) {
     return outagesBetween(epoch, epoch + 1).stream()
-        .anyMatch(
-            outage ->
-                brokerEvents.apply(outage.lastLeader()).stream()
-                    .filter(event -> event.at().offset() > outage.from().at().offset())
-                    .map(BrokerEvent::kind)
-                    .filter(
-                        kind ->
-                            kind == BrokerEvent.Kind.REGISTERED
-                                || kind == BrokerEvent.Kind.UNFENCED)
-                    .limit(1)
-                    .anyMatch(BrokerEvent.Kind.UNFENCED::equals));
+        .anyMatch(outage ->
+            brokerEvents.apply(outage.lastLeader()).stream()
+                .filter(event -> event.at().offset() > outage.from().at().offset())
+                .map(BrokerEvent::kind)
+                .filter(kind ->
+                    kind == BrokerEvent.Kind.REGISTERED || kind == BrokerEvent.Kind.UNFENCED)
+                .limit(1)
+                .anyMatch(BrokerEvent.Kind.UNFENCED::equals));
   }
 
   /** Only one controller's clock measures a duration. */
   @Override
   public long leaderlessMs(int fromEpoch, int toEpoch) {
     return outagesBetween(fromEpoch, toEpoch).stream()
-        .filter(
-            each ->
-                fromEpoch >= 0
-                    && each.election() != null
-                    && controllerChanges.stream()
-                        .noneMatch(
-                            offset ->
-                                each.from().at().offset() < offset
-                                    && offset <= each.election().at().offset()))
+        .filter(each ->
+            fromEpoch >= 0
+                && each.election() != null
+                && controllerChanges.stream()
+                    .noneMatch(offset ->
+                        each.from().at().offset() < offset
+                            && offset <= each.election().at().offset()))
         .mapToLong(each -> each.untilMs() - each.fromMs())
         .sum();
   }

@@ -38,12 +38,11 @@ record LossCause(
     Optional<Outage> leaderless =
         outages.stream()
             .filter(any -> history.maySkipMarkers())
-            .filter(
-                each ->
-                    completedMs == null
-                        ? unclean.isEmpty()
-                        : each.hadNoLeaderAt(
-                            completedMs + skewMs, unclean.isEmpty() ? ClockSkew.ASSUMED_MS : 0))
+            .filter(each ->
+                completedMs == null
+                    ? unclean.isEmpty()
+                    : each.hadNoLeaderAt(
+                        completedMs + skewMs, unclean.isEmpty() ? ClockSkew.ASSUMED_MS : 0))
             .findFirst();
     if (leaderless.isPresent() || line.isPresent()) {
       return skipped(completedMs, leaderless, line);
@@ -76,25 +75,21 @@ record LossCause(
                 : "The coordinator skipped the marker at " + Times.readable(completedMs))
             + " (KAFKA-20734), because the partition had no leader"
             + outage
-                .map(
-                    each ->
-                        " from "
-                            + Times.readable(each.fromMs())
-                            + (each.election() == null
-                                ? " on"
-                                : " to " + Times.readable(each.untilMs())))
+                .map(each ->
+                    " from "
+                        + Times.readable(each.fromMs())
+                        + (each.election() == null
+                            ? " on"
+                            : " to " + Times.readable(each.untilMs())))
                 .orElse("")
             + line.map(any -> ", as its broker has logged").orElse("")
             + ".",
         outage.map(each -> each.from().at().exhibit("the partition loses its leader")).stream()
             .toList(),
         line
-            .map(
-                each ->
-                    new FindingDetail.Citation(
-                        each.file(),
-                        each.number(),
-                        "a coordinator skips a marker of the partition"))
+            .map(each ->
+                new FindingDetail.Citation(
+                    each.file(), each.number(), "a coordinator skips a marker of the partition"))
             .stream()
             .toList());
   }

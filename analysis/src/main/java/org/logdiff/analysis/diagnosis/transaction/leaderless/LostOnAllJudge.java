@@ -54,11 +54,10 @@ public record LostOnAllJudge(
     return all.stream()
         .map(data -> data.until(history.presentEpoch()))
         .filter(data -> data.remains() != Remains.NOTHING || history.showsSkips())
-        .filter(
-            data ->
-                !data.isEndedBySameLeader()
-                    || (history.maySkipMarkers()
-                        && history.hasOutlivedFencing(data.last().leaderEpoch())))
+        .filter(data ->
+            !data.isEndedBySameLeader()
+                || (history.maySkipMarkers()
+                    && history.hasOutlivedFencing(data.last().leaderEpoch())))
         .filter(data -> data.stretches().stream().anyMatch(each -> isSuspect(data, each, history)))
         .toList();
   }
@@ -85,10 +84,9 @@ public record LostOnAllJudge(
         transactionsIn(data, alignment).stream()
             .flatMap(each -> judgeEitherWay(each).stream())
             // The gap before retried batches comes first, and may have shown their outcome.
-            .filter(
-                loss ->
-                    data.remains() != Remains.RETRIED_BATCHES
-                        || losses.stream().noneMatch(loss::isSame))
+            .filter(loss ->
+                data.remains() != Remains.RETRIED_BATCHES
+                    || losses.stream().noneMatch(loss::isSame))
             .forEach(losses::add);
         suspects(data.gapsAfter(), history)
             .forEach(gap -> losses.addAll(new SkipsWithoutData(this, gap, alignment).find()));
@@ -123,10 +121,9 @@ public record LostOnAllJudge(
         LongStream.concat(
                 LongStream.of(ClockSkew.lastMarkerBy(copiedMs, data.batches())),
                 data.stretches().stream()
-                    .filter(
-                        each ->
-                            history.outagesAfter(each).stream()
-                                .anyMatch(outage -> outage.fromMs() <= copiedMs))
+                    .filter(each ->
+                        history.outagesAfter(each).stream()
+                            .anyMatch(outage -> outage.fromMs() <= copiedMs))
                     .mapToLong(each -> each.offsets().last()))
             .max()
             .orElse(-1);
@@ -167,9 +164,8 @@ public record LostOnAllJudge(
     boolean mayDecide =
         suspect.data().isOpen() && !suspect.match().isLogged() && ifNewer.isComplete();
     return judge(suspect)
-        .map(
-            loss ->
-                mayDecide ? loss.orIfLogIsNewer(judge(suspect.with(ifNewer)).orElse(null)) : loss);
+        .map(loss ->
+            mayDecide ? loss.orIfLogIsNewer(judge(suspect.with(ifNewer)).orElse(null)) : loss);
   }
 
   private Optional<LostOnAll> judge(UnmarkedData aligned) {

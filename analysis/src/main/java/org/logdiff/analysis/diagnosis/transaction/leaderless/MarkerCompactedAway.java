@@ -78,11 +78,10 @@ final class MarkerCompactedAway implements OtherCause {
    */
   private static boolean isTruncated(UnmarkedData suspect, LoggedTransaction owner) {
     return suspect.outages().stream()
-        .anyMatch(
-            each ->
-                each.isUnclean()
-                    && each.election().leaderEpoch() <= suspect.epochAfterData()
-                    && suspect.completedMs(owner) + ClockSkew.ASSUMED_MS < each.untilMs());
+        .anyMatch(each ->
+            each.isUnclean()
+                && each.election().leaderEpoch() <= suspect.epochAfterData()
+                && suspect.completedMs(owner) + ClockSkew.ASSUMED_MS < each.untilMs());
   }
 
   /**
@@ -107,12 +106,11 @@ final class MarkerCompactedAway implements OtherCause {
     }
     long untilMs = outages.isEmpty() ? Long.MAX_VALUE : outages.get(outages.size() - 1).untilMs();
     return suspect.match().owners().stream()
-        .anyMatch(
-            owner ->
-                suspect.completedMs(owner) - ClockSkew.ASSUMED_MS <= untilMs
-                    && (isRightAfterData
-                        || suspect.isSkipped(owner, 0)
-                        || mayBeHarmless(suspect, owner)));
+        .anyMatch(owner ->
+            suspect.completedMs(owner) - ClockSkew.ASSUMED_MS <= untilMs
+                && (isRightAfterData
+                    || suspect.isSkipped(owner, 0)
+                    || mayBeHarmless(suspect, owner)));
   }
 
   /** No replica may be called wrong if one possible cause has done no harm. */

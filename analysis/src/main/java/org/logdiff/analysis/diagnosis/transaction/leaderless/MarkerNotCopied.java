@@ -70,10 +70,9 @@ final class MarkerNotCopied implements OtherCause {
     return suspect.outages().stream()
         .filter(
             outage -> outage.election() != null && suspect.completedMs(owner) <= outage.untilMs())
-        .flatMap(
-            outage ->
-                suspect.evidence().ends().stream()
-                    .filter(end -> !end.isFetched() && end.inSyncMs() >= outage.untilMs()))
+        .flatMap(outage ->
+            suspect.evidence().ends().stream()
+                .filter(end -> !end.isFetched() && end.inSyncMs() >= outage.untilMs()))
         .anyMatch(end -> isCheckpointedAfter(suspect, owner, end));
   }
 
@@ -112,10 +111,9 @@ final class MarkerNotCopied implements OtherCause {
 
   private static boolean hasEndedInOutage(UnmarkedData suspect, LoggedTransaction owner) {
     return suspect.outages().stream()
-        .anyMatch(
-            outage ->
-                suspect.evidence().ends().stream()
-                    .anyMatch(end -> hasOutlasted(suspect, owner, outage, end)));
+        .anyMatch(outage ->
+            suspect.evidence().ends().stream()
+                .anyMatch(end -> hasOutlasted(suspect, owner, outage, end)));
   }
 
   /** The replica was in sync after the outage, or is the cleanly stopped last leader. */

@@ -91,18 +91,16 @@ record SecondWitnesses(UnmarkedData suspect) {
     long outageEndMs =
         suspect.outages().stream().mapToLong(Outage::untilMs).max().orElse(Long.MAX_VALUE);
     return rivals.stream()
-        .filter(
-            each ->
-                each.isCommit()
-                    && each.kind() == LoggedTransaction.Kind.REGISTERED
-                    && each.index() > ownerIndex
-                    && each.decidedMs() <= outageEndMs)
+        .filter(each ->
+            each.isCommit()
+                && each.kind() == LoggedTransaction.Kind.REGISTERED
+                && each.index() > ownerIndex
+                && each.decidedMs() <= outageEndMs)
         .findFirst()
-        .map(
-            each ->
-                "the coordinator's log goes on with "
-                    + Rivals.inWords(each)
-                    + ", and the partition has no later records of this producer");
+        .map(each ->
+            "the coordinator's log goes on with "
+                + Rivals.inWords(each)
+                + ", and the partition has no later records of this producer");
   }
 
   private Optional<String> byTextLogs(List<LoggedTransaction> rivals) {
@@ -129,12 +127,9 @@ record SecondWitnesses(UnmarkedData suspect) {
       return Optional.empty();
     }
     return rivals.stream()
-        .filter(
-            each ->
-                each.times().isComplete()
-                    && suspect
-                        .history()
-                        .mayBeInOutageAfter(suspect.interrupted(), each.completedMs()))
+        .filter(each ->
+            each.times().isComplete()
+                && suspect.history().mayBeInOutageAfter(suspect.interrupted(), each.completedMs()))
         .filter(isSkipped)
         .findFirst();
   }
@@ -161,12 +156,11 @@ record SecondWitnesses(UnmarkedData suspect) {
       return Optional.empty();
     }
     return Optional.of(owners.get(1))
-        .filter(
-            last ->
-                Boolean.TRUE.equals(last.isCommit())
-                    && last.times().isComplete()
-                    && beganBeforeOutage(last)
-                    && suspect.isSkipped(last, 0));
+        .filter(last ->
+            Boolean.TRUE.equals(last.isCommit())
+                && last.times().isComplete()
+                && beganBeforeOutage(last)
+                && suspect.isSkipped(last, 0));
   }
 
   /** Whether a COMMIT would be named if another partition were there to confirm it. */
@@ -185,14 +179,13 @@ record SecondWitnesses(UnmarkedData suspect) {
   List<String> testimony() {
     Stream<String> coordinator =
         suspect.ofFirstStretch().lastDecided().stream()
-            .map(
-                last -> {
-                  List<CoordinatorEntry> entries =
-                      suspect.evidence().entriesOf(suspect.data().producerId(), last);
-                  return entries.get(entries.size() - 1).statement()
-                      + ", decided at "
-                      + Times.readable(last.decidedMs());
-                });
+            .map(last -> {
+              List<CoordinatorEntry> entries =
+                  suspect.evidence().entriesOf(suspect.data().producerId(), last);
+              return entries.get(entries.size() - 1).statement()
+                  + ", decided at "
+                  + Times.readable(last.decidedMs());
+            });
     return Stream.of(
             coordinator,
             suspect.match().vetoes().stream(),
@@ -230,14 +223,13 @@ record SecondWitnesses(UnmarkedData suspect) {
     long reachMs =
         data.batches().stream()
             .filter(each -> each.isData() && !each.equals(first.get()))
-            .mapToLong(
-                each ->
+            .mapToLong(each ->
+                Math.max(
+                    0,
                     Math.max(
-                        0,
-                        Math.max(
-                                first.get().firstMs() - each.lastMs(),
-                                each.firstMs() - first.get().lastMs())
-                            / 2))
+                            first.get().firstMs() - each.lastMs(),
+                            each.firstMs() - first.get().lastMs())
+                        / 2))
             .reduce(ClockSkew.ASSUMED_MS, Math::min);
     return suspect
         .evidence()

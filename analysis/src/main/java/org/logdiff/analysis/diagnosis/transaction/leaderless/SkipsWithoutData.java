@@ -100,10 +100,9 @@ record SkipsWithoutData(
     }
     return hasLoggedSkip(transaction)
         || outages().stream()
-            .anyMatch(
-                each ->
-                    history.isSkippedIn(
-                        each, transaction.decidedMs(), transaction.completedMs(), marginMs));
+            .anyMatch(each ->
+                history.isSkippedIn(
+                    each, transaction.decidedMs(), transaction.completedMs(), marginMs));
   }
 
   /**
@@ -133,14 +132,12 @@ record SkipsWithoutData(
     return laterBatches()
         .filter(each -> !each.isData())
         .findFirst()
-        .flatMap(
-            each ->
-                (each.type() == ProducerBatch.Type.EMPTY_MARKER
-                        ? outcomeAfter(skipped)
-                        : Optional.of(each.type() == ProducerBatch.Type.COMMIT))
-                    .map(
-                        isCommit ->
-                            new Marker(each.firstOffset(), each.epoch(), each.lastMs(), isCommit)));
+        .flatMap(each ->
+            (each.type() == ProducerBatch.Type.EMPTY_MARKER
+                    ? outcomeAfter(skipped)
+                    : Optional.of(each.type() == ProducerBatch.Type.COMMIT))
+                .map(isCommit ->
+                    new Marker(each.firstOffset(), each.epoch(), each.lastMs(), isCommit)));
   }
 
   /** Of the next transaction that got its marker. */
@@ -166,13 +163,12 @@ record SkipsWithoutData(
             && !next.get(1).followsGap();
     return nextMarker(skipped)
         .filter(any -> isOfSkipped)
-        .map(
-            marker ->
-                loss(
-                    skipped,
-                    marker,
-                    Optional.of(new OffsetRange(data.firstOffset(), data.lastOffset())),
-                    Doubt.NONE));
+        .map(marker ->
+            loss(
+                skipped,
+                marker,
+                Optional.of(new OffsetRange(data.firstOffset(), data.lastOffset())),
+                Doubt.NONE));
   }
 
   /**
@@ -192,10 +188,8 @@ record SkipsWithoutData(
             ? inLog
             : deciding
                 .filter(SkipsWithoutData::isCompleteHere)
-                .map(
-                    each ->
-                        new Marker(
-                            -1, (short) each.markerEpoch(), each.decidedMs(), each.isCommit()));
+                .map(each ->
+                    new Marker(-1, (short) each.markerEpoch(), each.decidedMs(), each.isCommit()));
     if (next.isEmpty()) {
       // A transaction that is still open is judged by its producer state.
       return Optional.of(loss(skipped, null, Optional.empty(), Doubt.NEXT_MARKER_IS_UNKNOWN))

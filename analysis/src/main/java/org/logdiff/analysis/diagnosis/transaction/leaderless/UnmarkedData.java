@@ -73,14 +73,12 @@ record UnmarkedData(
     List<Outage> outages = outages();
     return outages.stream()
         .filter(Outage::isUnclean)
-        .anyMatch(
-            unclean ->
-                evidence.ends().stream()
-                    .noneMatch(
-                        end ->
-                            end.hasBatchBetween(
-                                outages.get(0).election().leaderEpoch(),
-                                unclean.election().leaderEpoch())));
+        .anyMatch(unclean ->
+            evidence.ends().stream()
+                .noneMatch(end ->
+                    end.hasBatchBetween(
+                        outages.get(0).election().leaderEpoch(),
+                        unclean.election().leaderEpoch())));
   }
 
   /** The leader epoch of the offset after the data, if a gap follows the data; otherwise -1. */
@@ -127,11 +125,10 @@ record UnmarkedData(
   boolean isSkippedBeforeLaterData(LoggedTransaction owner) {
     return stretches.stream()
         .filter(each -> !each.isAtLogEnd())
-        .anyMatch(
-            each ->
-                history().skipOf(owner).isPresent()
-                    || history().outagesAfter(each).stream()
-                        .anyMatch(outage -> isSkippedIn(outage, owner, 0)));
+        .anyMatch(each ->
+            history().skipOf(owner).isPresent()
+                || history().outagesAfter(each).stream()
+                    .anyMatch(outage -> isSkippedIn(outage, owner, 0)));
   }
 
   boolean isSkippedIn(Outage outage, LoggedTransaction owner, long marginMs) {
@@ -157,18 +154,14 @@ record UnmarkedData(
     List<Outage> outages = outagesAfterAnyStretch();
     return match.isVetoed()
         || match.owners().stream()
-            .filter(
-                owner ->
-                    outages.isEmpty()
-                        ? isBetweenMarkers(owner)
-                        : outages.stream()
-                            .anyMatch(
-                                each ->
-                                    each.hadNoLeaderAt(
-                                        owner.completedMs(), Invariant.CLOCKS_APART_MS)))
-            .anyMatch(
-                owner ->
-                    owner.times().isComplete() && owner.isCommit() != data.nextMarker().isCommit());
+            .filter(owner ->
+                outages.isEmpty()
+                    ? isBetweenMarkers(owner)
+                    : outages.stream()
+                        .anyMatch(each ->
+                            each.hadNoLeaderAt(owner.completedMs(), Invariant.CLOCKS_APART_MS)))
+            .anyMatch(owner ->
+                owner.times().isComplete() && owner.isCommit() != data.nextMarker().isCommit());
   }
 
   /**

@@ -25,17 +25,15 @@ public record UnmatchedSkips(LostOnAllJudge evidence, List<LostOnAll> losses) {
   public Optional<NotExamined> question() {
     return lines().stream()
         .findFirst()
-        .map(
-            first ->
-                new NotExamined(
-                    null,
-                    "which transaction lost its marker in %s at %s"
-                        .formatted(
-                            Shown.partition(evidence.partition()),
-                            Times.readable(first.time().ms())),
-                    first.place()
-                        + " shows the skip (KAFKA-20734) and its transactional id, but the given __transaction_state does not show which records lack the marker. Give the log dirs of all brokers. If those do not show it either, and no operator wrote the marker, ask the application's team to check for stuck consumers and for missing or duplicate records",
-                    true));
+        .map(first ->
+            new NotExamined(
+                null,
+                "which transaction lost its marker in %s at %s"
+                    .formatted(
+                        Shown.partition(evidence.partition()), Times.readable(first.time().ms())),
+                first.place()
+                    + " shows the skip (KAFKA-20734) and its transactional id, but the given __transaction_state does not show which records lack the marker. Give the log dirs of all brokers. If those do not show it either, and no operator wrote the marker, ask the application's team to check for stuck consumers and for missing or duplicate records",
+                true));
   }
 
   private Collection<LogLine> lines() {
@@ -60,12 +58,10 @@ public record UnmatchedSkips(LostOnAllJudge evidence, List<LostOnAll> losses) {
         .flatMap(id -> evidence.log().sequenceOf(id, evidence.partition()).stream())
         .filter(
             each -> each.kind() == LoggedTransaction.Kind.REGISTERED && each.times().isComplete())
-        .forEach(
-            each -> {
-              byMs.subMap(each.decidedMs(), Math.max(each.decidedMs(), each.completedMs()) + 1)
-                  .clear();
-              byMs.remove(LeaderHistory.wholeSecondMs(each.decidedMs()));
-            });
+        .forEach(each -> {
+          byMs.subMap(each.decidedMs(), Math.max(each.decidedMs(), each.completedMs()) + 1).clear();
+          byMs.remove(LeaderHistory.wholeSecondMs(each.decidedMs()));
+        });
     return byMs.values();
   }
 }

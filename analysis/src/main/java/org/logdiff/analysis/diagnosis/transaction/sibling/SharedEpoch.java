@@ -97,11 +97,10 @@ final class SharedEpoch {
   boolean isByOrder(Group group) {
     return group.index.isPresent()
         && group.traces.stream()
-            .allMatch(
-                trace ->
-                    group.index.equals(
-                        (trace.data() == null ? owners.ofMarker(trace) : owners.ofData(trace))
-                            .map(LoggedTransaction::index)));
+            .allMatch(trace ->
+                group.index.equals(
+                    (trace.data() == null ? owners.ofMarker(trace) : owners.ofData(trace))
+                        .map(LoggedTransaction::index)));
   }
 
   private long endMs(Trace trace) {
@@ -116,12 +115,11 @@ final class SharedEpoch {
     Optional<Integer> index = owners.ofMarker(trace).map(LoggedTransaction::index);
     Group group =
         Optional.ofNullable(markersOf(trace).get(marker.offset()))
-            .or(
-                () ->
-                    index.isPresent() || groups.isEmpty()
-                        ? index.map(byIndex::get)
-                        : Optional.of(groups.get(groups.size() - 1))
-                            .filter(last -> last.fitsTimesOf(trace)))
+            .or(() ->
+                index.isPresent() || groups.isEmpty()
+                    ? index.map(byIndex::get)
+                    : Optional.of(groups.get(groups.size() - 1))
+                        .filter(last -> last.fitsTimesOf(trace)))
             .orElseGet(() -> begin(new Group(marker, index, endMs(trace))));
     group.offsets.putIfAbsent(trace.partition(), marker.offset());
     markersOf(trace).put(marker.offset(), group);
@@ -140,10 +138,8 @@ final class SharedEpoch {
     Optional<Integer> index =
         owners
             .ofData(trace)
-            .filter(
-                owner ->
-                    loss.isCertain()
-                        && loss.isCommit().equals(Optional.ofNullable(owner.isCommit())))
+            .filter(owner ->
+                loss.isCertain() && loss.isCommit().equals(Optional.ofNullable(owner.isCommit())))
             .map(LoggedTransaction::index);
     return unmarked.computeIfAbsent(
         index.isPresent() ? index : loss,

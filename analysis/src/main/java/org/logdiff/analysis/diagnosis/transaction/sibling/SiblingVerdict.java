@@ -60,11 +60,10 @@ record SiblingVerdict(List<Trace> own, boolean isProven) {
             .noneMatch(trace -> trace.isCommittedAtOwn(epoch) || trace.isCommittedAtOwn(epoch + 1))
         && traces.stream()
             .filter(Trace::endsOneEpochAbove)
-            .anyMatch(
-                trace ->
-                    trace.marker().isCommit()
-                        ? trace.hasDataOf(epoch) || trace.hasDataOf(epoch + 1)
-                        : trace.hasDataOf(epoch) && goesOn);
+            .anyMatch(trace ->
+                trace.marker().isCommit()
+                    ? trace.hasDataOf(epoch) || trace.hasDataOf(epoch + 1)
+                    : trace.hasDataOf(epoch) && goesOn);
   }
 
   /**
@@ -78,11 +77,10 @@ record SiblingVerdict(List<Trace> own, boolean isProven) {
             .toList();
     long endMs = later.stream().mapToLong(trace -> trace.marker().timestampMs()).min().orElse(0);
     return later.stream()
-        .filter(
-            trace ->
-                trace.isAdjacent()
-                    && trace.hasDataOf(epoch)
-                    && trace.data().firstMs() - lastMs < endMs - trace.data().firstMs())
+        .filter(trace ->
+            trace.isAdjacent()
+                && trace.hasDataOf(epoch)
+                && trace.data().firstMs() - lastMs < endMs - trace.data().firstMs())
         .toList();
   }
 

@@ -99,15 +99,14 @@ public final class Siblings {
     prepare(asking, List.of(question));
     return answers
         .get(Map.entry(asking, question))
-        .map(
-            verdict ->
-                new Answer(
-                    verdict.toDecision(),
-                    verdict.marker().timestampMs(),
-                    verdict.own().stream()
-                        .map(trace -> trace.partition().toString())
-                        .distinct()
-                        .toList()));
+        .map(verdict ->
+            new Answer(
+                verdict.toDecision(),
+                verdict.marker().timestampMs(),
+                verdict.own().stream()
+                    .map(trace -> trace.partition().toString())
+                    .distinct()
+                    .toList()));
   }
 
   /** In the place of the coordinator's log. */
@@ -186,15 +185,14 @@ public final class Siblings {
     Map<CoordinatorWord.Question, List<Trace>> found = new HashMap<>();
     traces.find(
         questions.stream()
-            .map(
-                question ->
-                    around(
-                        question,
-                        trace -> {
-                          if (count.incrementAndGet() <= most) {
-                            found.computeIfAbsent(question, any -> new ArrayList<>()).add(trace);
-                          }
-                        }))
+            .map(question ->
+                around(
+                    question,
+                    trace -> {
+                      if (count.incrementAndGet() <= most) {
+                        found.computeIfAbsent(question, any -> new ArrayList<>()).add(trace);
+                      }
+                    }))
             .toList(),
         Set.of(),
         () -> count.get() > most);
@@ -204,12 +202,11 @@ public final class Siblings {
       }
       found.clear();
     }
-    questions.forEach(
-        each ->
-            answers.put(
-                Map.entry(asking, each),
-                SiblingVerdict.of(
-                    found.getOrDefault(each, List.of()), asking, each.epoch(), each.lastMs())));
+    questions.forEach(each ->
+        answers.put(
+            Map.entry(asking, each),
+            SiblingVerdict.of(
+                found.getOrDefault(each, List.of()), asking, each.epoch(), each.lastMs())));
     return true;
   }
 

@@ -41,11 +41,8 @@ public record SplitTransactions(
     siblings.prepare(
         partition,
         losses.stream()
-            .flatMap(
-                loss ->
-                    transactionOf(loss)
-                        .filter(part -> wrongOutcome(loss, part).isPresent())
-                        .stream())
+            .flatMap(loss ->
+                transactionOf(loss).filter(part -> wrongOutcome(loss, part).isPresent()).stream())
             .map(TransactionPart::question)
             .toList());
     return losses.stream()
@@ -65,12 +62,11 @@ public record SplitTransactions(
   private Optional<String> wrongOutcome(Finding loss, TransactionPart part) {
     return Optional.of(indexOf(loss))
         .filter(replica -> replica >= 0)
-        .map(
-            replica ->
-                ledger
-                    .decidingOn(replica, part)
-                    .map(end -> outcome(end.kind() == ProducerEvent.Kind.COMMIT))
-                    .orElse("open"))
+        .map(replica ->
+            ledger
+                .decidingOn(replica, part)
+                .map(end -> outcome(end.kind() == ProducerEvent.Kind.COMMIT))
+                .orElse("open"))
         .filter(here -> !here.equals(outcome(loss.kind() == FindingKind.LOST_COMMIT_MARKER)));
   }
 
@@ -92,49 +88,45 @@ public record SplitTransactions(
             part.producerEpoch(),
             part.data().get(part.data().size() - 1).lastTimestamp())
         .filter(answer -> answer.decision().isCommit() == isCommit)
-        .map(
-            answer ->
-                new FindingBuilder(
+        .map(answer ->
+            new FindingBuilder(
+                    FindingKind.SPLIT_TRANSACTION,
+                    Fingerprint.of(
                         FindingKind.SPLIT_TRANSACTION,
-                        Fingerprint.of(
-                            FindingKind.SPLIT_TRANSACTION,
-                            partition.toString(),
-                            topicId,
-                            Fingerprint.node(
-                                Optional.ofNullable(replicas.get(replica).nodeId()),
-                                loss.replica()),
-                            null,
-                            part.firstOffset()),
-                        loss.replica(),
-                        "the transaction is not atomic: %s %s, %s %s on %s"
-                            .formatted(
-                                Words.some(
-                                    answer.partitions().stream().map(Shown::partition).toList(),
-                                    MOST_NAMED),
-                                outcome(isCommit),
-                                Shown.partition(partition),
-                                here,
-                                loss.replica()))
-                    .confidence(answer.decision().confidence())
-                    .at(part.firstOffset())
-                    .producerId(part.producerId())
-                    .reasoning(
-                        List.of(
-                            new Step(loss.confidence(), loss.summary(), "5.2"),
-                            new Step(
-                                answer.decision().confidence(),
-                                answer.decision().text(),
-                                "section 6")))
-                    .assumptions(answer.decision().assumptions())
-                    .exhibits(answer.decision().exhibits())
-                    .effects(
-                        List.of(
-                            new Effect(
-                                loss.replica(),
-                                "read_committed",
-                                "this partition disagrees with the transaction's other partitions",
-                                null)))
-                    .build());
+                        partition.toString(),
+                        topicId,
+                        Fingerprint.node(
+                            Optional.ofNullable(replicas.get(replica).nodeId()), loss.replica()),
+                        null,
+                        part.firstOffset()),
+                    loss.replica(),
+                    "the transaction is not atomic: %s %s, %s %s on %s"
+                        .formatted(
+                            Words.some(
+                                answer.partitions().stream().map(Shown::partition).toList(),
+                                MOST_NAMED),
+                            outcome(isCommit),
+                            Shown.partition(partition),
+                            here,
+                            loss.replica()))
+                .confidence(answer.decision().confidence())
+                .at(part.firstOffset())
+                .producerId(part.producerId())
+                .reasoning(
+                    List.of(
+                        new Step(loss.confidence(), loss.summary(), "5.2"),
+                        new Step(
+                            answer.decision().confidence(), answer.decision().text(), "section 6")))
+                .assumptions(answer.decision().assumptions())
+                .exhibits(answer.decision().exhibits())
+                .effects(
+                    List.of(
+                        new Effect(
+                            loss.replica(),
+                            "read_committed",
+                            "this partition disagrees with the transaction's other partitions",
+                            null)))
+                .build());
   }
 
   private static String outcome(boolean isCommit) {

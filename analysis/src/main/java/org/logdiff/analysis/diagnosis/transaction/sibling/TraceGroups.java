@@ -53,15 +53,14 @@ final class TraceGroups {
     // A producer does not go back to the older protocol by itself.
     int protocol2From =
         byEpoch.keySet().stream()
-            .filter(
-                epoch ->
-                    epoch >= byCoordinator
-                        || SiblingVerdict.isOneTransaction(
-                            Stream.concat(
-                                    byEpoch.get(epoch).stream(),
-                                    byEpoch.getOrDefault(epoch + 1, List.of()).stream())
-                                .toList(),
-                            epoch))
+            .filter(epoch ->
+                epoch >= byCoordinator
+                    || SiblingVerdict.isOneTransaction(
+                        Stream.concat(
+                                byEpoch.get(epoch).stream(),
+                                byEpoch.getOrDefault(epoch + 1, List.of()).stream())
+                            .toList(),
+                        epoch))
             .findFirst()
             .orElse(Integer.MAX_VALUE);
     for (Trace lone : traces) {
@@ -74,38 +73,31 @@ final class TraceGroups {
       }
     }
     List<WholeTransaction> all = new ArrayList<>();
-    byEpoch.forEach(
-        (epoch, alike) -> {
-          if (epoch >= protocol2From
-              && alike.stream()
-                  .noneMatch(trace -> trace.hasMarkerOf(epoch) && trace.marker().isCommit())) {
-            all.add(
-                whole(
-                    epoch,
-                    alike.stream()
-                        .filter(trace -> trace.hasMarkerOf(epoch + 1))
-                        .map(Trace::marker)
-                        .min(Comparator.comparingLong(Trace.Marker::timestampMs))
-                        .orElse(null),
-                    true,
-                    false,
-                    alike));
-          } else {
-            owners = owners == null ? new TraceOwners(traces, sequences, copiedMs) : owners;
-            SharedEpoch shared = new SharedEpoch(alike, owners, this::lostMarkerOf);
-            shared
-                .groups()
-                .forEach(
-                    group ->
-                        all.add(
-                            whole(
-                                epoch,
-                                group.marker(),
-                                false,
-                                shared.isByOrder(group),
-                                group.traces())));
-          }
-        });
+    byEpoch.forEach((epoch, alike) -> {
+      if (epoch >= protocol2From
+          && alike.stream()
+              .noneMatch(trace -> trace.hasMarkerOf(epoch) && trace.marker().isCommit())) {
+        all.add(
+            whole(
+                epoch,
+                alike.stream()
+                    .filter(trace -> trace.hasMarkerOf(epoch + 1))
+                    .map(Trace::marker)
+                    .min(Comparator.comparingLong(Trace.Marker::timestampMs))
+                    .orElse(null),
+                true,
+                false,
+                alike));
+      } else {
+        owners = owners == null ? new TraceOwners(traces, sequences, copiedMs) : owners;
+        SharedEpoch shared = new SharedEpoch(alike, owners, this::lostMarkerOf);
+        shared
+            .groups()
+            .forEach(group ->
+                all.add(
+                    whole(epoch, group.marker(), false, shared.isByOrder(group), group.traces())));
+      }
+    });
     return all;
   }
 
@@ -155,10 +147,9 @@ final class TraceGroups {
 
   private Optional<LostMarker> lostMarkerOf(Trace trace) {
     return lost.stream()
-        .filter(
-            each ->
-                trace.data() != null
-                    && each.ends(producerId, trace.partition().toString(), trace.data().offsets()))
+        .filter(each ->
+            trace.data() != null
+                && each.ends(producerId, trace.partition().toString(), trace.data().offsets()))
         .findFirst();
   }
 

@@ -84,10 +84,9 @@ final class TraceOwners {
       ProducerBatch batch = block.batches.get(index);
       alignment
           .onlyOwnerOf(index)
-          .ifPresent(
-              owner ->
-                  owners.put(
-                      new Key(block.partition, batch.leaderEpoch(), batch.firstOffset()), owner));
+          .ifPresent(owner ->
+              owners.put(
+                  new Key(block.partition, batch.leaderEpoch(), batch.firstOffset()), owner));
     }
   }
 
@@ -145,18 +144,14 @@ final class TraceOwners {
   /** Of the first batch of the data. */
   Optional<LoggedTransaction> ofData(Trace trace) {
     return Optional.ofNullable(trace.data())
-        .map(
-            data ->
-                owners.get(
-                    new Key(
-                        trace.partition(), data.place().leaderEpoch(), data.offsets().first())));
+        .map(data ->
+            owners.get(
+                new Key(trace.partition(), data.place().leaderEpoch(), data.offsets().first())));
   }
 
   Optional<LoggedTransaction> ofMarker(Trace trace) {
     return Optional.ofNullable(trace.marker())
-        .map(
-            marker ->
-                owners.get(
-                    new Key(trace.partition(), marker.place().leaderEpoch(), marker.offset())));
+        .map(marker ->
+            owners.get(new Key(trace.partition(), marker.place().leaderEpoch(), marker.offset())));
   }
 }

@@ -215,16 +215,14 @@ final class Traces {
   private List<Log> logs() {
     if (logs == null) {
       logs = new ArrayList<>();
-      logDirs.forEach(
-          (path, broker) -> {
-            try {
-              LogDirectory.list(view, path)
-                  .ifPresent(
-                      logDir -> logDir.partitions().forEach(name -> add(logDir, name, broker)));
-            } catch (IOException e) {
-              note(broker, Shown.path(path), Unreadable.why(e));
-            }
-          });
+      logDirs.forEach((path, broker) -> {
+        try {
+          LogDirectory.list(view, path)
+              .ifPresent(logDir -> logDir.partitions().forEach(name -> add(logDir, name, broker)));
+        } catch (IOException e) {
+          note(broker, Shown.path(path), Unreadable.why(e));
+        }
+      });
       logs.sort(Comparator.comparing(Log::partition).thenComparing(Log::broker));
     }
     return logs;
@@ -251,18 +249,16 @@ final class Traces {
     for (LogFile file : directory.producerSnapshots()) {
       PartitionDirectory.readProducerSnapshot(directory.view(), file)
           .value()
-          .ifPresent(
-              snapshot ->
-                  snapshots.put(
-                      file.name().offset().orElse(0),
-                      snapshot.producerEntries().stream()
-                          .filter(
-                              entry -> entry.coordinatorEpoch() >= 0 || entry.hasOpenTransaction())
-                          .collect(
-                              Collectors.toMap(
-                                  ProducerEntry::producerId,
-                                  entry -> entry,
-                                  (first, second) -> first))));
+          .ifPresent(snapshot ->
+              snapshots.put(
+                  file.name().offset().orElse(0),
+                  snapshot.producerEntries().stream()
+                      .filter(entry -> entry.coordinatorEpoch() >= 0 || entry.hasOpenTransaction())
+                      .collect(
+                          Collectors.toMap(
+                              ProducerEntry::producerId,
+                              entry -> entry,
+                              (first, second) -> first))));
     }
     return snapshots;
   }

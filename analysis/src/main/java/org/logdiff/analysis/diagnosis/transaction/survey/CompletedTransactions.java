@@ -56,19 +56,18 @@ public final class CompletedTransactions {
     }
     return entries.stream()
         .reduce((earlier, later) -> later)
-        .map(
-            end ->
-                new Contradiction(
-                    Invariant.COMPLETED_TRANSACTIONS,
-                    source.directory(),
-                    end.file(),
-                    "the transaction of producer %d from offset %d was %s at %s, but the log ends at offset %d without its marker"
-                        .formatted(
-                            outlook.data().producerId(),
-                            outlook.data().firstOffset(),
-                            outlook.isCommitted() ? "committed" : "aborted",
-                            Times.readable(outlook.eventMs()),
-                            logEndOffset),
-                    true));
+        .map(end ->
+            new Contradiction(
+                Invariant.COMPLETED_TRANSACTIONS,
+                source.directory(),
+                end.file(),
+                "the transaction of producer %d from offset %d was %s at %s, but the log ends at offset %d without its marker"
+                    .formatted(
+                        outlook.data().producerId(),
+                        outlook.data().firstOffset(),
+                        outlook.isCommitted() ? "committed" : "aborted",
+                        Times.readable(outlook.eventMs()),
+                        logEndOffset),
+                true));
   }
 }

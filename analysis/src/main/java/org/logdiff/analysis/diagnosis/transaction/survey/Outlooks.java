@@ -201,16 +201,14 @@ public final class Outlooks {
         .fetched()
         .map(FetchManifest::nodeId)
         .flatMap(nodeId -> running.producers(source.partition(), nodeId))
-        .map(
-            producers ->
-                producers.stream()
-                        .anyMatch(
-                            each ->
-                                each.producerId() == data.producerId()
-                                    && each.currentTxnStartOffset() >= 0
-                                    && each.currentTxnStartOffset() <= data.lastOffset())
-                    ? OutlookJudge.Recheck.STILL_OPEN
-                    : OutlookJudge.Recheck.ENDED)
+        .map(producers ->
+            producers.stream()
+                    .anyMatch(each ->
+                        each.producerId() == data.producerId()
+                            && each.currentTxnStartOffset() >= 0
+                            && each.currentTxnStartOffset() <= data.lastOffset())
+                ? OutlookJudge.Recheck.STILL_OPEN
+                : OutlookJudge.Recheck.ENDED)
         .orElse(OutlookJudge.Recheck.NOT_ASKED);
   }
 
@@ -226,10 +224,9 @@ public final class Outlooks {
     OpenData data = outlook.data();
     return coordinator
         .outcomeOf(data.producerId(), data.epoch(), -1, -1, source.partition())
-        .filter(
-            each ->
-                outlook.reason() == Outlook.Reason.LATE_DATA
-                    || Boolean.valueOf(each.isCommit()).equals(outlook.isCommitted()));
+        .filter(each ->
+            outlook.reason() == Outlook.Reason.LATE_DATA
+                || Boolean.valueOf(each.isCommit()).equals(outlook.isCommitted()));
   }
 
   /**

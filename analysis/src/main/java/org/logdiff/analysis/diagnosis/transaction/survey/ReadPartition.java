@@ -46,16 +46,15 @@ record ReadPartition(
    */
   Stream<LostMarker> lostMarkers(Outlooks outlooks, List<BlockedPartition> blocked) {
     return replicas.stream()
-        .flatMap(
-            replica ->
-                LostMarker.onAll(
-                    replica.source().partition().toString(),
-                    replica.broker().name(),
-                    lostOnAll(replica, outlooks),
-                    blocked.stream()
-                        .filter(each -> each.heldOn().contains(replica.broker()))
-                        .flatMap(each -> each.open().stream())
-                        .toList()));
+        .flatMap(replica ->
+            LostMarker.onAll(
+                replica.source().partition().toString(),
+                replica.broker().name(),
+                lostOnAll(replica, outlooks),
+                blocked.stream()
+                    .filter(each -> each.heldOn().contains(replica.broker()))
+                    .flatMap(each -> each.open().stream())
+                    .toList()));
   }
 
   private List<LostOnAll> shownBy(ReadReplica replica, Outlooks outlooks) {
@@ -77,15 +76,12 @@ record ReadPartition(
    */
   private List<LostOnAll> lostOnAll(ReadReplica replica, Outlooks outlooks) {
     return shownBy(replica, outlooks).stream()
-        .filter(
-            loss ->
-                !loss.isOpen()
-                    || replicas.stream()
-                        .filter(
-                            other -> other.facts().logEndOffset() > replica.facts().logEndOffset())
-                        .filter(other -> other.facts().logStartOffset() <= loss.offsets().first())
-                        .allMatch(
-                            other -> shownBy(other, outlooks).stream().anyMatch(loss::isSame)))
+        .filter(loss ->
+            !loss.isOpen()
+                || replicas.stream()
+                    .filter(other -> other.facts().logEndOffset() > replica.facts().logEndOffset())
+                    .filter(other -> other.facts().logStartOffset() <= loss.offsets().first())
+                    .allMatch(other -> shownBy(other, outlooks).stream().anyMatch(loss::isSame)))
         .toList();
   }
 
@@ -108,24 +104,23 @@ record ReadPartition(
       }
     }
     List<BlockedPartition> blocked = new ArrayList<>();
-    byOldest.forEach(
-        (key, holders) -> {
-          ReadReplica first = holders.get(0);
-          List<Broker> heldOn = holders.stream().map(ReadReplica::broker).toList();
-          blocked.add(
-              new BlockedPartition(
-                  first.source().partition().toString(),
-                  first.source().directory(),
-                  heldOn,
-                  replicas.stream()
-                      .map(ReadReplica::broker)
-                      .filter(broker -> !heldOn.contains(broker))
-                      .toList(),
-                  placement,
-                  first.facts().logEndOffset(),
-                  openOfFirst.get(key),
-                  null));
-        });
+    byOldest.forEach((key, holders) -> {
+      ReadReplica first = holders.get(0);
+      List<Broker> heldOn = holders.stream().map(ReadReplica::broker).toList();
+      blocked.add(
+          new BlockedPartition(
+              first.source().partition().toString(),
+              first.source().directory(),
+              heldOn,
+              replicas.stream()
+                  .map(ReadReplica::broker)
+                  .filter(broker -> !heldOn.contains(broker))
+                  .toList(),
+              placement,
+              first.facts().logEndOffset(),
+              openOfFirst.get(key),
+              null));
+    });
     return blocked;
   }
 
@@ -172,11 +167,10 @@ record ReadPartition(
     }
     List<FollowerLag.Tail> ended =
         replicas.stream()
-            .filter(
-                other ->
-                    !other.hasOpen(data)
-                        && other.facts().logStartOffset() <= data.lastOffset()
-                        && other.facts().logEndOffset() > data.lastOffset() + 1)
+            .filter(other ->
+                !other.hasOpen(data)
+                    && other.facts().logStartOffset() <= data.lastOffset()
+                    && other.facts().logEndOffset() > data.lastOffset() + 1)
             .map(other -> new FollowerLag(history.events()).tailOf(other.end(), replica.end()))
             .toList();
     boolean isStuck = outlook.isStuck() && !outlook.waitsForIsr();

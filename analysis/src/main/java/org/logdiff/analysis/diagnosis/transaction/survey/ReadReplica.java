@@ -150,9 +150,8 @@ record ReadReplica(
 
   boolean hasOpen(OpenData transaction) {
     return facts.open().stream()
-        .anyMatch(
-            own ->
-                own.producerId() == transaction.producerId()
-                    && own.firstOffset() <= transaction.lastOffset());
+        .anyMatch(own ->
+            own.producerId() == transaction.producerId()
+                && own.firstOffset() <= transaction.lastOffset());
   }
 }

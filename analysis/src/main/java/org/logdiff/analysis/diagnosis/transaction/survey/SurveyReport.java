@@ -103,14 +103,11 @@ public record SurveyReport(
         Stream.concat(
                 lostMarkers.stream(),
                 lost.stream()
-                    .filter(
-                        each ->
-                            !each.isOnAllReplicas()
-                                || lostMarkers.stream()
-                                    .noneMatch(
-                                        own ->
-                                            own.ends(
-                                                each.producerId(), each.partition(), each.data()))))
+                    .filter(each ->
+                        !each.isOnAllReplicas()
+                            || lostMarkers.stream()
+                                .noneMatch(own ->
+                                    own.ends(each.producerId(), each.partition(), each.data()))))
             .toList(),
         failures,
         Stream.concat(notExamined.stream(), notes.stream()).toList());
@@ -119,12 +116,11 @@ public record SurveyReport(
   /** In how many partitions the worst open transaction has this outlook. */
   public long blockedWhere(Outlook.Waiting waiting) {
     Map<String, Outlook.Waiting> worst = new HashMap<>();
-    blocked.forEach(
-        each ->
-            worst.merge(
-                each.partition(),
-                each.worst().waiting(),
-                BinaryOperator.minBy(Comparator.naturalOrder())));
+    blocked.forEach(each ->
+        worst.merge(
+            each.partition(),
+            each.worst().waiting(),
+            BinaryOperator.minBy(Comparator.naturalOrder())));
     return Collections.frequency(worst.values(), waiting);
   }
 

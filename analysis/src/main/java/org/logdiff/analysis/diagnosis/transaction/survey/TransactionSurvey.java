@@ -167,19 +167,15 @@ public final class TransactionSurvey {
   public List<String> worthComparing() {
     return jobs.stream()
         .filter(job -> job.read.replicas().size() > 1)
-        .filter(
-            job ->
-                job.read.replicas().stream()
-                        .map(ReadReplica::facts)
-                        .anyMatch(TransactionPassResult::mayLackMarker)
-                    || job.read.replicas().stream()
-                            .map(ReadReplica::lacksIndexEntry)
-                            .distinct()
-                            .count()
-                        > 1
-                    || (job.hasOpen()
-                        && job.read.replicas().stream()
-                            .anyMatch(each -> each.facts().open().isEmpty())))
+        .filter(job ->
+            job.read.replicas().stream()
+                    .map(ReadReplica::facts)
+                    .anyMatch(TransactionPassResult::mayLackMarker)
+                || job.read.replicas().stream().map(ReadReplica::lacksIndexEntry).distinct().count()
+                    > 1
+                || (job.hasOpen()
+                    && job.read.replicas().stream()
+                        .anyMatch(each -> each.facts().open().isEmpty())))
         .filter(job -> !request.isOnlyOpen() || job.hasOpen())
         .map(job -> job.partition.toString())
         .toList();
@@ -217,27 +213,24 @@ public final class TransactionSurvey {
     List<Job> part = new ArrayList<>();
     resolver
         .selected()
-        .forEach(
-            (partition, sources) -> {
-              if (!WITHOUT_TRANSACTIONS.contains(partition.topic())) {
-                part.add(new Job(partition, sources));
-              }
-            });
+        .forEach((partition, sources) -> {
+          if (!WITHOUT_TRANSACTIONS.contains(partition.topic())) {
+            part.add(new Job(partition, sources));
+          }
+        });
     failures.addAll(resolver.failures());
     notes.addAll(resolver.notes());
     FetchedCluster fetched = resolver.given().fetched();
     fetched.partitions().keySet().stream()
-        .filter(
-            partition ->
-                request.selection().takes(partition) && !fetched.unread(partition).isEmpty())
-        .forEach(
-            partition ->
-                notes.add(
-                    new NotExamined(
-                        null,
-                        Shown.partition(partition),
-                        FetchManifest.Partition.inWords(fetched.unread(partition)),
-                        true)));
+        .filter(partition ->
+            request.selection().takes(partition) && !fetched.unread(partition).isEmpty())
+        .forEach(partition ->
+            notes.add(
+                new NotExamined(
+                    null,
+                    Shown.partition(partition),
+                    FetchManifest.Partition.inWords(fetched.unread(partition)),
+                    true)));
     return part;
   }
 
@@ -329,19 +322,16 @@ public final class TransactionSurvey {
         WaitingGroups.addedTo(
             view,
             held.stream()
-                .filter(
-                    each ->
-                        each.open().stream().anyMatch(open -> isAskedFor(open.data().producerId())))
+                .filter(each ->
+                    each.open().stream().anyMatch(open -> isAskedFor(open.data().producerId())))
                 .sorted(BlockedPartition.WORST_FIRST)
                 .toList(),
             resolver.logDirs(),
             notes);
     List<Abort> aborts =
         jobs.stream()
-            .flatMap(
-                job ->
-                    job.aborted.values().stream()
-                        .map(views -> outlooks.abort(job.partition, views)))
+            .flatMap(job ->
+                job.aborted.values().stream().map(views -> outlooks.abort(job.partition, views)))
             .filter(abort -> isAskedFor(abort.data().producerId()))
             .filter(abort -> abort.isTimeout() || request.filter().aborted())
             .sorted(Comparator.comparingLong(abort -> abort.data().marker().timestampMs()))
@@ -382,16 +372,11 @@ public final class TransactionSurvey {
                 Collectors.groupingBy(
                     id -> Objects.<Object>requireNonNullElse(digest.transactionalId(id), id)));
     return together.values().stream()
-        .map(
-            ids ->
-                new SurveyReport.OfProducer(
-                    digest.transactionalId(ids.get(0)),
-                    ids,
-                    ids.stream()
-                        .map(byProducer::get)
-                        .reduce(HealthTally::add)
-                        .orElseThrow()
-                        .figures()))
+        .map(ids ->
+            new SurveyReport.OfProducer(
+                digest.transactionalId(ids.get(0)),
+                ids,
+                ids.stream().map(byProducer::get).reduce(HealthTally::add).orElseThrow().figures()))
         .sorted(MOST_HOLDING_FIRST)
         .toList();
   }

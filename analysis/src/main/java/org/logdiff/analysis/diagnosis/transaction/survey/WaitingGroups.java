@@ -55,10 +55,9 @@ final class WaitingGroups {
     long deliveredUpTo = blocked.open().get(0).data().deliveredUpTo();
     return commits.stream()
         .filter(each -> each.offset() <= blocked.lastStableOffset())
-        .map(
-            each ->
-                new BlockedPartition.Group(
-                    each.group(), each.offset(), each.atMs(), each.offset() >= deliveredUpTo))
+        .map(each ->
+            new BlockedPartition.Group(
+                each.group(), each.offset(), each.atMs(), each.offset() >= deliveredUpTo))
         .toList();
   }
 }

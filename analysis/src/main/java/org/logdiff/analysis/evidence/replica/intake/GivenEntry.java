@@ -39,18 +39,17 @@ public record GivenEntry(Path path, Use use, String why, boolean mayHideFault) {
   static Optional<GivenEntry> ofArchive(EvidenceView view, Path path, Path shown) {
     return view.standInAt(shown)
         .filter(archive -> !archive.trouble().isEmpty() || !archive.remarks().isEmpty())
-        .map(
-            archive ->
-                new GivenEntry(
-                    path,
-                    Use.USED_WITH_REMARK,
-                    Shown.foreign(
-                        Stream.concat(archive.trouble().stream(), archive.remarks().stream())
-                            .collect(Collectors.joining("; ")),
-                        archive.trouble().isEmpty()
-                            ? "the archive was unpacked"
-                            : "the archive was not unpacked completely; run logdiff without --redact for the reason"),
-                    !archive.trouble().isEmpty()));
+        .map(archive ->
+            new GivenEntry(
+                path,
+                Use.USED_WITH_REMARK,
+                Shown.foreign(
+                    Stream.concat(archive.trouble().stream(), archive.remarks().stream())
+                        .collect(Collectors.joining("; ")),
+                    archive.trouble().isEmpty()
+                        ? "the archive was unpacked"
+                        : "the archive was not unpacked completely; run logdiff without --redact for the reason"),
+                !archive.trouble().isEmpty()));
   }
 
   /** For the list of what was not examined, or not as it was given. */

@@ -136,25 +136,23 @@ public final class Intake {
       FetchManifest.in(view, place.path()).ifPresent(this::note);
       SlimCopies.of(view)
           .admit(place.path())
-          .ifPresent(
-              copy -> {
-                ofManifests.add(
-                    new NotExamined(null, Shown.path(place.path()), copy.remark(), false, true));
-                copy.manifest()
-                    .notes()
-                    .forEach(
-                        note ->
-                            ofManifests.add(
-                                new NotExamined(
-                                    null,
-                                    UnmarkedSentences.subject(note.what()),
-                                    UnmarkedSentences.shown(note.why())
-                                        + " (when "
-                                        + Shown.path(place.path())
-                                        + " was collected)",
-                                    note.leavesVerdictOpen(),
-                                    note.isRemark())));
-              });
+          .ifPresent(copy -> {
+            ofManifests.add(
+                new NotExamined(null, Shown.path(place.path()), copy.remark(), false, true));
+            copy.manifest()
+                .notes()
+                .forEach(note ->
+                    ofManifests.add(
+                        new NotExamined(
+                            null,
+                            UnmarkedSentences.subject(note.what()),
+                            UnmarkedSentences.shown(note.why())
+                                + " (when "
+                                + Shown.path(place.path())
+                                + " was collected)",
+                            note.leavesVerdictOpen(),
+                            note.isRemark())));
+          });
       return true;
     } catch (IOException e) {
       failures.add(Shown.path(place.path()) + ": " + Shown.message(e));
@@ -179,10 +177,9 @@ public final class Intake {
   private void note(FetchManifest manifest) {
     manifest
         .shownNotes()
-        .forEach(
-            note ->
-                ofManifests.add(
-                    new NotExamined(null, note.what(), note.why(), note.leavesVerdictOpen())));
+        .forEach(note ->
+            ofManifests.add(
+                new NotExamined(null, note.what(), note.why(), note.leavesVerdictOpen())));
   }
 
   private List<BrokerDirectory> placesIn(Path path) {
@@ -284,12 +281,11 @@ public final class Intake {
       }
     }
     listings.forEach((path, listing) -> logDir(listing, heldIn.get(path), renamed));
-    heldIn.forEach(
-        (path, held) -> {
-          if (!listings.containsKey(path)) {
-            partition(held.get(0), renamed);
-          }
-        });
+    heldIn.forEach((path, held) -> {
+      if (!listings.containsKey(path)) {
+        partition(held.get(0), renamed);
+      }
+    });
   }
 
   private static Optional<LogDirectory> list(EvidenceView view, Path path) {

@@ -68,9 +68,8 @@ public final class PlaceFinder {
 
   private List<BrokerDirectory> in(Path directory, List<DirectoryEntry> entries, int depth) {
     if (entries.stream()
-        .anyMatch(
-            e ->
-                e.name().equals(MetaProperties.FILE_NAME) || e.name().equals(SlimCopy.DIRECTORY))) {
+        .anyMatch(e ->
+            e.name().equals(MetaProperties.FILE_NAME) || e.name().equals(SlimCopy.DIRECTORY))) {
       return List.of(new BrokerDirectory(directory, BrokerDirectory.Kind.LOG_DIR));
     }
     if (holdsLogs(entries)) {
@@ -197,10 +196,9 @@ public final class PlaceFinder {
   private static boolean isWithoutRecords(DirectoryEntry entry, List<DirectoryEntry> inside) {
     return AlteredNames.proper(entry.name()).isPresent()
         && inside.stream()
-            .allMatch(
-                e ->
-                    !e.isDirectory()
-                        && LogFileName.parse(e.name()).kind() != LogFileName.Kind.UNRECOGNISED);
+            .allMatch(e ->
+                !e.isDirectory()
+                    && LogFileName.parse(e.name()).kind() != LogFileName.Kind.UNRECOGNISED);
   }
 
   /**

@@ -121,14 +121,13 @@ public final class SameNode {
       Optional<MetaProperties> meta =
           listing.isEmpty() ? Optional.empty() : listing.get().metaProperties().value();
       return meta.filter(own -> own.nodeId().isPresent())
-          .map(
-              own ->
-                  new Identity(
-                      own.clusterId().orElse("") + "/" + own.nodeId().getAsInt(),
-                      own.directoryId(),
-                      listing.get().partitions().stream()
-                          .map(PartitionDirectoryName::name)
-                          .collect(Collectors.toSet())));
+          .map(own ->
+              new Identity(
+                  own.clusterId().orElse("") + "/" + own.nodeId().getAsInt(),
+                  own.directoryId(),
+                  listing.get().partitions().stream()
+                      .map(PartitionDirectoryName::name)
+                      .collect(Collectors.toSet())));
     } catch (IOException e) {
       return Optional.empty(); // the command that reads the log dir reports the error
     }

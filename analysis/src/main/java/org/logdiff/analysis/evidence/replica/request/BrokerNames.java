@@ -142,10 +142,9 @@ public final class BrokerNames {
   public String ofLogDir(Path logDir) {
     Path absolute = DirectoryNames.absolute(logDir);
     return holding(absolute)
-        .orElseGet(
-            () ->
-                idsByDirectory.getOrDefault(
-                    absolute, ofDirectory(Shown.broker(String.valueOf(absolute.getFileName())))));
+        .orElseGet(() ->
+            idsByDirectory.getOrDefault(
+                absolute, ofDirectory(Shown.broker(String.valueOf(absolute.getFileName())))));
   }
 
   /** The id of a broker that only its directory identifies. */
@@ -161,10 +160,9 @@ public final class BrokerNames {
     Path first = DirectoryNames.absolute(directories.get(0));
     boolean isTaken =
         idsByDirectory.entrySet().stream()
-            .anyMatch(
-                other ->
-                    other.getValue().equals(ofDirectory(Shown.broker(stored)))
-                        && !logDir(view, other.getKey()).equals(logDir(view, first)));
+            .anyMatch(other ->
+                other.getValue().equals(ofDirectory(Shown.broker(stored)))
+                    && !logDir(view, other.getKey()).equals(logDir(view, first)));
     return of(
             view,
             List.of(directories),

@@ -59,15 +59,14 @@ final class BrokerReader {
       logDir
           .meta()
           .filter(meta -> meta.nodeId().isPresent())
-          .ifPresent(
-              meta ->
-                  byNode
-                      .computeIfAbsent(
-                          "node "
-                              + meta.nodeId().getAsInt()
-                              + meta.clusterId().map(id -> " of cluster " + id).orElse(""),
-                          node -> new ArrayList<>())
-                      .add(Shown.path(logDir.path())));
+          .ifPresent(meta ->
+              byNode
+                  .computeIfAbsent(
+                      "node "
+                          + meta.nodeId().getAsInt()
+                          + meta.clusterId().map(id -> " of cluster " + id).orElse(""),
+                      node -> new ArrayList<>())
+                  .add(Shown.path(logDir.path())));
     }
     if (byNode.size() < 2) {
       return false;

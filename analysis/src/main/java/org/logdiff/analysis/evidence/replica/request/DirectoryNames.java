@@ -64,13 +64,11 @@ public final class DirectoryNames {
     return Stream.iterate(absolute(own.get(0)), Objects::nonNull, Path::getParent)
         .filter(folder -> own.stream().allMatch(path -> absolute(path).startsWith(folder)))
         .findFirst()
-        .filter(
-            folder ->
-                brokers.size() > 1
-                    && brokers.stream()
-                        .flatMap(List::stream)
-                        .allMatch(
-                            path -> own.contains(path) || !absolute(path).startsWith(folder)));
+        .filter(folder ->
+            brokers.size() > 1
+                && brokers.stream()
+                    .flatMap(List::stream)
+                    .allMatch(path -> own.contains(path) || !absolute(path).startsWith(folder)));
   }
 
   static Path absolute(Path path) {

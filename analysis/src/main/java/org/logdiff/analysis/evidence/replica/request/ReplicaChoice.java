@@ -161,9 +161,8 @@ public record ReplicaChoice(ReplicaSource source, List<Path> logDirs) {
   private static List<TopicPartition> candidates(
       GivenBroker broker, TreeMap<TopicPartition, List<ReplicaSource>> held) {
     return held.keySet().stream()
-        .filter(
-            partition ->
-                broker.logDirs().isEmpty() || !partition.topic().startsWith(INTERNAL_PREFIX))
+        .filter(partition ->
+            broker.logDirs().isEmpty() || !partition.topic().startsWith(INTERNAL_PREFIX))
         .toList();
   }
 

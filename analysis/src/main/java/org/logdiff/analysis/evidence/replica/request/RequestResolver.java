@@ -213,12 +213,11 @@ public final class RequestResolver {
         failures.add(onlyOneBroker);
         collect(brokers.get(0));
         leftOut.clear();
-        sources.forEach(
-            (partition, found) -> {
-              if (selection.takes(partition) && scope.includes().test(partition)) {
-                single.put(partition, found.get(0));
-              }
-            });
+        sources.forEach((partition, found) -> {
+          if (selection.takes(partition) && scope.includes().test(partition)) {
+            single.put(partition, found.get(0));
+          }
+        });
       }
       return new TreeMap<>();
     }
@@ -393,12 +392,10 @@ public final class RequestResolver {
     }
     noteLeftOut(broker);
     collected.add(broker);
-    own.forEach(
-        (partition, found) ->
-            inUse(found)
-                .ifPresent(
-                    source ->
-                        sources.computeIfAbsent(partition, p -> new ArrayList<>()).add(source)));
+    own.forEach((partition, found) ->
+        inUse(found)
+            .ifPresent(
+                source -> sources.computeIfAbsent(partition, p -> new ArrayList<>()).add(source)));
   }
 
   /**
@@ -495,17 +492,16 @@ public final class RequestResolver {
   private void noteImpostor(GivenBroker broker, DirectoryEntry entry) {
     PartitionDirectoryName.parse(entry.name())
         .filter(name -> name.state() == PartitionDirectoryName.State.CURRENT)
-        .ifPresent(
-            name ->
-                impostors
-                    .computeIfAbsent(name.partition(), p -> new ArrayList<>())
-                    .add(
-                        broker.name()
-                            + ": "
-                            + Shown.path(entry.path())
-                            + (entry.isBrokenLink()
-                                ? ": a broken symbolic link"
-                                : ": expected a partition directory, found a file")));
+        .ifPresent(name ->
+            impostors
+                .computeIfAbsent(name.partition(), p -> new ArrayList<>())
+                .add(
+                    broker.name()
+                        + ": "
+                        + Shown.path(entry.path())
+                        + (entry.isBrokenLink()
+                            ? ": a broken symbolic link"
+                            : ": expected a partition directory, found a file")));
   }
 
   private void reportUnmatchedNames() {
@@ -557,17 +553,15 @@ public final class RequestResolver {
     Predicate<TopicPartition> isWanted =
         scope
             .includes()
-            .and(
-                partition ->
-                    selection.takesAll()
-                        || named.contains(partition)
-                        || globs.stream().anyMatch(g -> g.matcher(partition.topic()).matches()));
-    impostors.forEach(
-        (partition, messages) -> {
-          if (isWanted.test(partition)) {
-            failures.addAll(messages);
-          }
-        });
+            .and(partition ->
+                selection.takesAll()
+                    || named.contains(partition)
+                    || globs.stream().anyMatch(g -> g.matcher(partition.topic()).matches()));
+    impostors.forEach((partition, messages) -> {
+      if (isWanted.test(partition)) {
+        failures.addAll(messages);
+      }
+    });
     return isWanted;
   }
 
@@ -576,53 +570,47 @@ public final class RequestResolver {
     Predicate<TopicPartition> isWanted = wanted();
     List<Path> partial =
         logDirs.keySet().stream()
-            .filter(
-                logDir ->
-                    SlimCopies.of(view).holding(logDir).filter(SlimCopy::isPartial).isPresent())
+            .filter(logDir ->
+                SlimCopies.of(view).holding(logDir).filter(SlimCopy::isPartial).isPresent())
             .toList();
     leftOut
         .keySet()
         .removeIf(partition -> !isWanted.test(partition) || !sources.containsKey(partition));
-    sources.forEach(
-        (partition, found) -> {
-          boolean isNamed = selection.partitions().contains(partition.toString());
-          if (!isWanted.test(partition)) {
-            return;
-          }
-          Optional<Path> without =
-              partial.stream()
-                  .filter(
-                      logDir ->
-                          SlimCopies.of(view)
-                              .holding(logDir)
-                              .orElseThrow()
-                              .isOnlyWitness(partition))
-                  .findFirst();
-          if (without.isEmpty() && found.size() == 1) {
-            single.put(partition, found.get(0));
-          }
-          if (without.isPresent()) {
-            notes.add(
-                new NotExamined(
-                    null,
-                    Shown.partition(partition),
-                    "the slim copy "
-                        + Shown.path(without.get())
-                        + " was made for other partitions; collect all brokers with the same --partition and --topic",
-                    true));
-          } else if (found.size() >= 2) {
-            selected.put(partition, found);
-          } else if (found.isEmpty()) {
-            unread.add(partition);
-          } else if (!fetched.unread(partition).isEmpty()) {
-            lone.put(partition, found.get(0));
-          } else if (isNamed) {
-            failures.add(nothingToCompare(found.get(0)));
-          } else {
-            lone.put(partition, found.get(0));
-            notes.add(heldAlone(found.get(0)));
-          }
-        });
+    sources.forEach((partition, found) -> {
+      boolean isNamed = selection.partitions().contains(partition.toString());
+      if (!isWanted.test(partition)) {
+        return;
+      }
+      Optional<Path> without =
+          partial.stream()
+              .filter(logDir ->
+                  SlimCopies.of(view).holding(logDir).orElseThrow().isOnlyWitness(partition))
+              .findFirst();
+      if (without.isEmpty() && found.size() == 1) {
+        single.put(partition, found.get(0));
+      }
+      if (without.isPresent()) {
+        notes.add(
+            new NotExamined(
+                null,
+                Shown.partition(partition),
+                "the slim copy "
+                    + Shown.path(without.get())
+                    + " was made for other partitions; collect all brokers with the same --partition and --topic",
+                true));
+      } else if (found.size() >= 2) {
+        selected.put(partition, found);
+      } else if (found.isEmpty()) {
+        unread.add(partition);
+      } else if (!fetched.unread(partition).isEmpty()) {
+        lone.put(partition, found.get(0));
+      } else if (isNamed) {
+        failures.add(nothingToCompare(found.get(0)));
+      } else {
+        lone.put(partition, found.get(0));
+        notes.add(heldAlone(found.get(0)));
+      }
+    });
     return selected;
   }
 

@@ -87,11 +87,10 @@ public final class SlimCopies {
    */
   public Optional<SlimCopy> standingFor(Path path) {
     return holding(path)
-        .or(
-            () ->
-                byRoot.values().stream()
-                    .filter(copy -> path.startsWith(copy.manifest().logDir()))
-                    .findAny());
+        .or(() ->
+            byRoot.values().stream()
+                .filter(copy -> path.startsWith(copy.manifest().logDir()))
+                .findAny());
   }
 
   public boolean isEmpty() {
@@ -131,11 +130,10 @@ public final class SlimCopies {
       String form =
           holding(directory)
               .map(SlimCopy::manifest)
-              .map(
-                  manifest ->
-                      manifest.secretCheck() == null
-                          ? "slim copy without a secret"
-                          : "slim copy with secret " + manifest.secretCheck())
+              .map(manifest ->
+                  manifest.secretCheck() == null
+                      ? "slim copy without a secret"
+                      : "slim copy with secret " + manifest.secretCheck())
               .orElse("full copy");
       byForm.computeIfAbsent(form, key -> new ArrayList<>()).add(Shown.path(directory));
     }

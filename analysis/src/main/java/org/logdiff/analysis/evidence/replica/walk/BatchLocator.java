@@ -92,10 +92,8 @@ public final class BatchLocator {
       return known.map(batch -> new Located(batch.segment(), batch.position(), batch.header()));
     }
     Optional<Located> found = search(replica, number, offset);
-    found.ifPresent(
-        batch ->
-            recent.add(
-                new LocatedBatches.Found(offset, batch.segment, batch.position, batch.header)));
+    found.ifPresent(batch ->
+        recent.add(new LocatedBatches.Found(offset, batch.segment, batch.position, batch.header)));
     return found;
   }
 
@@ -170,10 +168,9 @@ public final class BatchLocator {
     } else if (magic == RecordBatchHeader.MAGIC && n == RecordBatchHeader.SIZE_BYTES) {
       batch = Optional.of(RecordBatchHeader.read(block, at));
     }
-    return batch.filter(
-        read ->
-            isPlausible(read, segment.sizeBytes() - position)
-                && read.baseOffset() >= segment.baseOffset());
+    return batch.filter(read ->
+        isPlausible(read, segment.sizeBytes() - position)
+            && read.baseOffset() >= segment.baseOffset());
   }
 
   /** Has so many bytes of a file in the block; returns where they begin there. */

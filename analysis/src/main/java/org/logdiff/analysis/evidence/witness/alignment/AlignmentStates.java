@@ -88,10 +88,9 @@ final class AlignmentStates {
     BitSet useful = new BitSet();
     BitSet next = nextToBegin(index);
     next.stream()
-        .filter(
-            position ->
-                isOwner(index, position)
-                    || (before[index].get(position) && rules.mayLieBefore(index, position)))
+        .filter(position ->
+            isOwner(index, position)
+                || (before[index].get(position) && rules.mayLieBefore(index, position)))
         .forEach(useful::set);
     boolean mayLackMarkers = rules.mayLackMarkersBefore(index);
 
@@ -104,9 +103,8 @@ final class AlignmentStates {
     }
     BitSet open = new BitSet();
     inside[index - 1].stream()
-        .filter(
-            position ->
-                goesOnTo(index, position) || (mayLackMarkers && useful.get(successor(position))))
+        .filter(position ->
+            goesOnTo(index, position) || (mayLackMarkers && useful.get(successor(position))))
         .forEach(open::set);
     inside[index - 1] = open;
     before[index - 1].and(useful);

@@ -132,17 +132,15 @@ public record ClockSkew(long leastMs, long mostMs) {
   /** Empty if transactions with different outcomes fit the timestamps, or if none fits. */
   public static Optional<Ranking> rank(List<LoggedTransaction> owners, long firstMs, long lastMs) {
     return Match.outcomeOf(fitting(owners, firstMs, lastMs, CLOSE_MS))
-        .map(
-            isCommit -> {
-              long toleranceMs =
-                  owners.stream()
-                          .filter(each -> !isCommit.equals(each.isCommit()))
-                          .mapToLong(each -> distanceMs(each, firstMs, lastMs))
-                          .reduce(UNRELATED_MS, Math::min)
-                      - 1;
-              return new Ranking(
-                  isCommit, toleranceMs, fitting(owners, firstMs, lastMs, toleranceMs));
-            });
+        .map(isCommit -> {
+          long toleranceMs =
+              owners.stream()
+                      .filter(each -> !isCommit.equals(each.isCommit()))
+                      .mapToLong(each -> distanceMs(each, firstMs, lastMs))
+                      .reduce(UNRELATED_MS, Math::min)
+                  - 1;
+          return new Ranking(isCommit, toleranceMs, fitting(owners, firstMs, lastMs, toleranceMs));
+        });
   }
 
   /**
@@ -153,11 +151,10 @@ public record ClockSkew(long leastMs, long mostMs) {
       long markerMs, List<LoggedTransaction> owners, long firstMs, long lastMs) {
     List<LoggedTransaction> later =
         owners.stream()
-            .dropWhile(
-                each ->
-                    each.isCommit() == null
-                        || markerMs < each.decidedMs() - CLOSE_MS
-                        || markerMs > each.completedMs() + CLOSE_MS)
+            .dropWhile(each ->
+                each.isCommit() == null
+                    || markerMs < each.decidedMs() - CLOSE_MS
+                    || markerMs > each.completedMs() + CLOSE_MS)
             .skip(1)
             .toList();
     List<LoggedTransaction> fitting = fitting(later, firstMs, lastMs, CLOSE_MS);

@@ -26,11 +26,10 @@ public final class Rivals {
             Math.min(
                 sequence.size(), positionOf(owners.get(owners.size() - 1), sequence) + PLACES + 1))
         .stream()
-        .filter(
-            each ->
-                opposite.equals(each.isCommit())
-                    && each.lowestEpoch() <= dataEpoch
-                    && dataEpoch <= each.highestEpoch())
+        .filter(each ->
+            opposite.equals(each.isCommit())
+                && each.lowestEpoch() <= dataEpoch
+                && dataEpoch <= each.highestEpoch())
         .toList();
   }
 

@@ -80,10 +80,9 @@ record TimeVeto(List<LoggedTransaction> sequence, List<ProducerBatch> batches, i
     }
     // Each coordinator may have another clock.
     return markers.stream()
-        .takeWhile(
-            each ->
-                each.coordinatorEpoch() >= 0
-                    && each.coordinatorEpoch() == markers.get(0).coordinatorEpoch())
+        .takeWhile(each ->
+            each.coordinatorEpoch() >= 0
+                && each.coordinatorEpoch() == markers.get(0).coordinatorEpoch())
         .toList();
   }
 

@@ -111,12 +111,11 @@ public final class TransactionAlignment {
       Match match = heldAgainstTimes(index);
       return match.owners().stream()
           .findFirst()
-          .filter(
-              any ->
-                  match.owners().size() == 1
-                      && match.isLogged()
-                      && !match.mayBeLate()
-                      && !match.isVetoed());
+          .filter(any ->
+              match.owners().size() == 1
+                  && match.isLogged()
+                  && !match.mayBeLate()
+                  && !match.isVetoed());
     }
     if (!isAligned() || states.before(index).cardinality() != 1) {
       return Optional.empty();
@@ -204,9 +203,8 @@ public final class TransactionAlignment {
         owners.stream().mapToObj(rules.sequence::get).toList(),
         mayBeLate,
         open.stream()
-            .anyMatch(
-                position ->
-                    untilEnd(index).limit(1).allMatch(later -> states.goesOnTo(later, position))),
+            .anyMatch(position ->
+                untilEnd(index).limit(1).allMatch(later -> states.goesOnTo(later, position))),
         open.stream()
             .anyMatch(
                 position -> untilEnd(index).allMatch(later -> states.goesOnTo(later, position))),
@@ -272,14 +270,11 @@ public final class TransactionAlignment {
 
   private ClockSkew skewOfSenderBefore(int index) {
     return IntStream.range(0, index)
-        .filter(
-            earlier ->
-                states.inside(earlier).cardinality() == 1
-                    && !rules.isLastDataOfLeader(earlier, false))
-        .mapToObj(
-            earlier ->
-                ClockSkew.ofSender(
-                    batches.get(earlier), rules.sequence.get(states.inside(earlier).nextSetBit(0))))
+        .filter(earlier ->
+            states.inside(earlier).cardinality() == 1 && !rules.isLastDataOfLeader(earlier, false))
+        .mapToObj(earlier ->
+            ClockSkew.ofSender(
+                batches.get(earlier), rules.sequence.get(states.inside(earlier).nextSetBit(0))))
         .reduce(ClockSkew.ANY, ClockSkew::and);
   }
 

@@ -116,11 +116,10 @@ public final class BrokerCopies {
    */
   public boolean isWhollyDownWith(Collection<Integer> down) {
     return down.stream()
-            .anyMatch(
-                node ->
-                    metadata.get().isActive(node)
-                        && !of(node).wasStoppedCleanly()
-                        && !of(node).wasRunning())
+            .anyMatch(node ->
+                metadata.get().isActive(node)
+                    && !of(node).wasStoppedCleanly()
+                    && !of(node).wasRunning())
         && nodeIds().stream().filter(node -> metadataEndOf(node).offset() >= 0).count() > 1
         && nodeIds().stream().map(this::of).noneMatch(BrokerCopy::wasSeenRunning);
   }
@@ -137,19 +136,15 @@ public final class BrokerCopies {
     return copy.mayStillRun()
         && sinceMs > 0
         && IntStream.range(1, events.size())
-            .filter(
-                i ->
-                    events.get(i).timestampMs() > sinceMs
-                        && events.get(i).replicas().contains(nodeId))
-            .anyMatch(
-                i ->
-                    !events.get(i - 1).replicas().contains(nodeId)
-                        || events
-                            .get(i - 1)
-                            .directoryOf(nodeId)
-                            .filter(
-                                old -> !events.get(i).directoryOf(nodeId).equals(Optional.of(old)))
-                            .isPresent());
+            .filter(i ->
+                events.get(i).timestampMs() > sinceMs && events.get(i).replicas().contains(nodeId))
+            .anyMatch(i ->
+                !events.get(i - 1).replicas().contains(nodeId)
+                    || events
+                        .get(i - 1)
+                        .directoryOf(nodeId)
+                        .filter(old -> !events.get(i).directoryOf(nodeId).equals(Optional.of(old)))
+                        .isPresent());
   }
 
   /** The given brokers and controllers. */
@@ -160,10 +155,9 @@ public final class BrokerCopies {
   /** The given brokers that have such a directory. */
   public List<Integer> nodesWith(Predicate<PartitionDirectoryName> directory) {
     return nodeIds().stream()
-        .filter(
-            node ->
-                logDirsOf(node).stream()
-                    .anyMatch(each -> each.partitions().stream().anyMatch(directory)))
+        .filter(node ->
+            logDirsOf(node).stream()
+                .anyMatch(each -> each.partitions().stream().anyMatch(directory)))
         .toList();
   }
 
@@ -173,14 +167,10 @@ public final class BrokerCopies {
     return logDirs.values().stream()
         .flatMap(List::stream)
         .filter(listing -> Collections.binarySearch(listing.partitions(), name) >= 0)
-        .map(
-            listing ->
-                settled(
-                    new ReplicaSource(
-                        "",
-                        filesOf(listing),
-                        listing.path().resolve(partition.toString()),
-                        partition)))
+        .map(listing ->
+            settled(
+                new ReplicaSource(
+                    "", filesOf(listing), listing.path().resolve(partition.toString()), partition)))
         .toList();
   }
 
@@ -250,16 +240,14 @@ public final class BrokerCopies {
         && copy.isActive()
         && !copy.hasStartedSince()
         && others.stream()
-            .noneMatch(
-                other ->
-                    !other.wasRunning()
-                        && Math.abs(other.untilMs() - copy.untilMs()) < FileWatch.CHECKPOINT_MS)
+            .noneMatch(other ->
+                !other.wasRunning()
+                    && Math.abs(other.untilMs() - copy.untilMs()) < FileWatch.CHECKPOINT_MS)
         && others.stream()
-                .filter(
-                    other ->
-                        other.wasRunning()
-                            && other.untilMs() <= copy.untilMs()
-                            && copy.fromMs() < other.untilMs() + BrokerCopy.ONE_COPYING_MS)
+                .filter(other ->
+                    other.wasRunning()
+                        && other.untilMs() <= copy.untilMs()
+                        && copy.fromMs() < other.untilMs() + BrokerCopy.ONE_COPYING_MS)
                 .count()
             >= 2;
   }

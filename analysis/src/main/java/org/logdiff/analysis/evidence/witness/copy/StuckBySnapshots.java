@@ -19,12 +19,11 @@ public final class StuckBySnapshots {
     Replica.SnapshotAt newest = replica.snapshots().get(replica.snapshots().size() - 1);
     return newest.state().producerEntries().stream()
         .filter(ProducerEntry::hasOpenTransaction)
-        .anyMatch(
-            open ->
-                all.stream()
-                    .filter(other -> !other.name().equals(replica.name()))
-                    .flatMap(other -> other.snapshots().stream())
-                    .anyMatch(each -> each.offset() <= newest.offset() && hasEnded(open, each)));
+        .anyMatch(open ->
+            all.stream()
+                .filter(other -> !other.name().equals(replica.name()))
+                .flatMap(other -> other.snapshots().stream())
+                .anyMatch(each -> each.offset() <= newest.offset() && hasEnded(open, each)));
   }
 
   private static boolean hasEnded(ProducerEntry open, Replica.SnapshotAt snapshot) {

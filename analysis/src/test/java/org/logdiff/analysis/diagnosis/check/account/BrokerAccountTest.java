@@ -340,14 +340,13 @@ class BrokerAccountTest {
 
   private static List<String> lines(List<Entry> entries) {
     return entries.stream()
-        .map(
-            entry ->
-                "%d-%d %s %s"
-                    .formatted(
-                        entry.offsets().first(),
-                        entry.offsets().last(),
-                        entry.location(),
-                        entry.reason()))
+        .map(entry ->
+            "%d-%d %s %s"
+                .formatted(
+                    entry.offsets().first(),
+                    entry.offsets().last(),
+                    entry.location(),
+                    entry.reason()))
         .toList();
   }
 

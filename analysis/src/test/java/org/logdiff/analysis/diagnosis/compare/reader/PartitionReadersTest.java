@@ -202,11 +202,10 @@ class PartitionReadersTest {
       readers.accept(position(35, -1, secondLeadsMs + 2_000_000));
       standings.add(
           result(readers).background().readers().stream()
-              .map(
-                  each ->
-                      each.standing()
-                          + each.statement()
-                          + new TreeSet<>(CitedFindings.listed(each.fingerprints())))
+              .map(each ->
+                  each.standing()
+                      + each.statement()
+                      + new TreeSet<>(CitedFindings.listed(each.fingerprints())))
               .toList());
     }
     assertTrue(both.get(1).findings().size() < listed.findings().size());
@@ -406,16 +405,15 @@ class PartitionReadersTest {
             events);
     List<Finding> undated =
         report.findings().stream()
-            .map(
-                finding ->
-                    finding.with(
-                        List.of(
-                            new TimelineEntry(
-                                Confidence.INFERRED,
-                                "by timestamps",
-                                null,
-                                events.get(0).timestampMs() + daysAhead * DAY_MS)),
-                        List.of()))
+            .map(finding ->
+                finding.with(
+                    List.of(
+                        new TimelineEntry(
+                            Confidence.INFERRED,
+                            "by timestamps",
+                            null,
+                            events.get(0).timestampMs() + daysAhead * DAY_MS)),
+                    List.of()))
             .toList();
     Commits readers = new Commits(report.with(report.evidence(), undated, null), List.of());
     readers.accept(position(0, -1, events.get(0).timestampMs()));

@@ -48,19 +48,17 @@ public final class KeysFromLogs {
             partition.ranges().stream().mapToLong(range -> range.start()).toArray());
     Map<KeyHash, List<Long>> keys = new HashMap<>();
     new LatestServed(request, partition.walk(), views)
-        .fromLogs(
-            (key, states) -> {
-              int first = views.disagree(states, 0) ? 0 : views.replicas();
-              if (views.disagree(states, first)) {
-                keys.put(
-                    key,
-                    Arrays.stream(states, first, first + views.replicas())
-                        .mapToObj(
-                            state ->
-                                ConsumerViews.isValue(state) ? ConsumerViews.offset(state) : -1)
-                        .toList());
-              }
-            });
+        .fromLogs((key, states) -> {
+          int first = views.disagree(states, 0) ? 0 : views.replicas();
+          if (views.disagree(states, first)) {
+            keys.put(
+                key,
+                Arrays.stream(states, first, first + views.replicas())
+                    .mapToObj(
+                        state -> ConsumerViews.isValue(state) ? ConsumerViews.offset(state) : -1)
+                    .toList());
+          }
+        });
     return keys;
   }
 }

@@ -26,11 +26,9 @@ final class JoinedData {
         Batch first = data.get(0);
         cluster
             .currentIn(log, first.producerId())
-            .filter(
-                current ->
-                    cluster.skipped.contains(first)
-                        || isVisiblyLate(
-                            data, current.beganAt - marginMs(cluster, log, first), log))
+            .filter(current ->
+                cluster.skipped.contains(first)
+                    || isVisiblyLate(data, current.beganAt - marginMs(cluster, log, first), log))
             .filter(current -> !current.equals(first.transaction()))
             .ifPresent(current -> joined.add(first));
       }
@@ -43,19 +41,17 @@ final class JoinedData {
     return first.offset() >= log.startOffset
         && (first.epoch() < data.get(data.size() - 1).epoch()
             || log.batches.stream()
-                .anyMatch(
-                    each ->
-                        each.isMarker() && each.offset() > first.offset() && each.at() < before));
+                .anyMatch(each ->
+                    each.isMarker() && each.offset() > first.offset() && each.at() < before));
   }
 
   private static long marginMs(ModelCluster cluster, ModelLog log, Batch first) {
     boolean followsAbort =
         log.batches.stream()
-            .filter(
-                each ->
-                    each.producerId() == first.producerId()
-                        && each.offset() >= log.startOffset
-                        && each.offset() < first.offset())
+            .filter(each ->
+                each.producerId() == first.producerId()
+                    && each.offset() >= log.startOffset
+                    && each.offset() < first.offset())
             .reduce((earlier, later) -> later)
             .filter(each -> each.kind() == ModelLog.Kind.ABORT && each.epoch() == first.epoch())
             .isPresent();

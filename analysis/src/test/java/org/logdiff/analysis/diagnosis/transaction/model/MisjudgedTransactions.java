@@ -283,15 +283,13 @@ public final class MisjudgedTransactions {
       return targets
           .filter(target -> target.partition().equals(log.name.toString()))
           .flatMap(target -> target.findings().stream())
-          .filter(
-              each ->
-                  each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
-                      && each.producerId() == data.producerId())
-          .anyMatch(
-              each ->
-                  LossDetail.recordsOf(each)
-                      .filter(range -> range.contains(data.offset()))
-                      .isPresent());
+          .filter(each ->
+              each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS
+                  && each.producerId() == data.producerId())
+          .anyMatch(each ->
+              LossDetail.recordsOf(each)
+                  .filter(range -> range.contains(data.offset()))
+                  .isPresent());
     }
     return inFiles.contains(data)
         && targets

@@ -549,10 +549,9 @@ final class ModelCluster {
   /** The transaction whose marker is the next one of a producer in a partition. */
   Optional<Transaction> currentIn(ModelLog log, long producerId) {
     return ids.stream()
-        .filter(
-            id ->
-                id.producerId == producerId
-                    && (id.status == ONGOING ? id.partitions : id.awaitingMarker).contains(log))
+        .filter(id ->
+            id.producerId == producerId
+                && (id.status == ONGOING ? id.partitions : id.awaitingMarker).contains(log))
         .map(id -> id.transaction)
         .findFirst();
   }
@@ -564,23 +563,22 @@ final class ModelCluster {
   void endByHand(ModelLog log, long startOffset, boolean isCommit) {
     log.view()
         .open()
-        .forEach(
-            (producerId, batches) -> {
-              if (batches.get(0).offset() == startOffset && log.isOnline()) {
-                tell("the operator writes a marker");
-                int coordinatorEpoch =
-                    log.batches.stream()
-                        .filter(each -> each.producerId() == producerId)
-                        .mapToInt(Batch::coordinatorEpoch)
-                        .reduce(0, Math::max);
-                appendMarker(
-                    log,
-                    producerId,
-                    batches.get(batches.size() - 1).epoch(),
-                    coordinatorEpoch,
-                    isCommit);
-              }
-            });
+        .forEach((producerId, batches) -> {
+          if (batches.get(0).offset() == startOffset && log.isOnline()) {
+            tell("the operator writes a marker");
+            int coordinatorEpoch =
+                log.batches.stream()
+                    .filter(each -> each.producerId() == producerId)
+                    .mapToInt(Batch::coordinatorEpoch)
+                    .reduce(0, Math::max);
+            appendMarker(
+                log,
+                producerId,
+                batches.get(batches.size() - 1).epoch(),
+                coordinatorEpoch,
+                isCommit);
+          }
+        });
   }
 
   /** The operator stops an application, so that its coordinator aborts what it runs. */

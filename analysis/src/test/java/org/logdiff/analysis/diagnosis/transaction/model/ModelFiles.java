@@ -177,14 +177,13 @@ record ModelFiles(ModelCluster cluster, Path root, boolean isCompacted) {
     List<String> lines =
         cluster.logs().stream()
             .filter(log -> log.replicas.contains(node))
-            .map(
-                log ->
-                    log.name.topic()
-                        + " "
-                        + log.name.partition()
-                        + " "
-                        + offset.applyAsLong(log.viewOf(node))
-                        + "\n")
+            .map(log ->
+                log.name.topic()
+                    + " "
+                    + log.name.partition()
+                    + " "
+                    + offset.applyAsLong(log.viewOf(node))
+                    + "\n")
             .toList();
     Path file = logDir(node).resolve(name);
     Files.writeString(file, "0\n" + lines.size() + "\n" + String.join("", lines));
@@ -272,10 +271,9 @@ record ModelFiles(ModelCluster cluster, Path root, boolean isCompacted) {
     boolean isNewEpoch =
         cluster.changes.stream()
             .takeWhile(earlier -> !earlier.equals(change))
-            .noneMatch(
-                earlier ->
-                    earlier.log().equals(change.log())
-                        && earlier.leaderEpoch() == change.leaderEpoch());
+            .noneMatch(earlier ->
+                earlier.log().equals(change.log())
+                    && earlier.leaderEpoch() == change.leaderEpoch());
     return isNewEpoch ? record.setLeader(change.leader()) : record;
   }
 
@@ -323,17 +321,11 @@ record ModelFiles(ModelCluster cluster, Path root, boolean isCompacted) {
   /** As DescribeProducers answers. */
   static List<FetchedReplica.Producer> producers(ModelLog log) {
     return log.view().open().values().stream()
-        .map(
-            batches -> {
-              Batch last = batches.get(batches.size() - 1);
-              return new FetchedReplica.Producer(
-                  last.producerId(),
-                  last.epoch(),
-                  0,
-                  last.timestampMs(),
-                  0,
-                  batches.get(0).offset());
-            })
+        .map(batches -> {
+          Batch last = batches.get(batches.size() - 1);
+          return new FetchedReplica.Producer(
+              last.producerId(), last.epoch(), 0, last.timestampMs(), 0, batches.get(0).offset());
+        })
         .toList();
   }
 

@@ -241,12 +241,11 @@ public final class TransactionLife {
     // Nothing can foretell that a partition will lose its leader.
     return (log.markerOf(data) != null && !abortedByHand.contains(data))
         || cluster.skipped.stream()
-            .anyMatch(
-                each ->
-                    each.producerId() == data.producerId()
-                        && log.batches.contains(each)
-                        && each.offset() >= data.offset()
-                        && Objects.equals(log.markerOf(each), log.markerOf(data)));
+            .anyMatch(each ->
+                each.producerId() == data.producerId()
+                    && log.batches.contains(each)
+                    && each.offset() >= data.offset()
+                    && Objects.equals(log.markerOf(each), log.markerOf(data)));
   }
 
   private void readEveryRecord() {
@@ -304,11 +303,10 @@ public final class TransactionLife {
       }
       for (ModelLog log : cluster.logs()) {
         if (log.replicas.contains(node)) {
-          items.add(
-              () -> {
-                cluster.story.add("    copy of " + log.name + " on " + node);
-                seen.put(log.name + "@" + node, seen(log, files.copy(node, log)));
-              });
+          items.add(() -> {
+            cluster.story.add("    copy of " + log.name + " on " + node);
+            seen.put(log.name + "@" + node, seen(log, files.copy(node, log)));
+          });
         }
       }
       Collections.shuffle(items, random);
@@ -337,9 +335,8 @@ public final class TransactionLife {
       others.add(planOfComparison(directories, seen));
       joined = Set.of();
       if (cluster.skipped.stream()
-          .anyMatch(
-              first ->
-                  seen.values().stream().anyMatch(each -> isOpenAndJoined(first, each.view())))) {
+          .anyMatch(first ->
+              seen.values().stream().anyMatch(each -> isOpenAndJoined(first, each.view())))) {
         others.add(planOfComparison(withoutCoordinators(directories), seen));
       }
     }
@@ -371,10 +368,9 @@ public final class TransactionLife {
         view,
         cluster.now,
         view.open().entrySet().stream()
-            .filter(
-                each ->
-                    cluster.owesMarker(log, each.getKey())
-                        || log.markerOf(each.getValue().get(0)) != null)
+            .filter(each ->
+                cluster.owesMarker(log, each.getKey())
+                    || log.markerOf(each.getValue().get(0)) != null)
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet()));
   }
@@ -528,9 +524,8 @@ public final class TransactionLife {
     boolean hasLaterData =
         cluster.skipped.contains(first)
             && open.stream()
-                .anyMatch(
-                    each ->
-                        each.transaction() != null && each.transaction() != first.transaction());
+                .anyMatch(each ->
+                    each.transaction() != null && each.transaction() != first.transaction());
     return (hasLaterData || joined.contains(first))
         && (first.transaction() == null ? List.of(first) : open)
             .stream().anyMatch(each -> each.offset() >= view.startOffset());
@@ -562,9 +557,8 @@ public final class TransactionLife {
           .map(batches -> batches.get(0))
           .filter(first -> views.stream().allMatch(view -> isOpen(first, view)))
           .distinct()
-          .forEach(
-              first ->
-                  count(Count.WRONG_NOT_LISTED, !listed.contains(log.name + "@" + first.offset())));
+          .forEach(first ->
+              count(Count.WRONG_NOT_LISTED, !listed.contains(log.name + "@" + first.offset())));
     }
     return judge(plan, seen);
   }
@@ -583,11 +577,10 @@ public final class TransactionLife {
             && view.batches().get(view.batches().size() - 1).leaderEpoch() > batch.leaderEpoch()) {
           boolean isReplaced =
               view.batches().stream()
-                  .filter(
-                      each ->
-                          each.isMarker()
-                              && each.producerId() == batch.producerId()
-                              && each.offset() > batch.offset())
+                  .filter(each ->
+                      each.isMarker()
+                          && each.producerId() == batch.producerId()
+                          && each.offset() > batch.offset())
                   .limit(1)
                   .anyMatch(marker -> (marker.kind() == Kind.COMMIT) != isCommitted(batch));
           count(Count.SKIPPED_AND_OPEN, isOpen(batch, view));
@@ -608,11 +601,10 @@ public final class TransactionLife {
       count(
           Count.WRONG_LOST_ON_ALL,
           cluster.log(partition).batches.stream()
-              .noneMatch(
-                  each ->
-                      each.producerId() == producerId
-                          && cluster.skipped.contains(each)
-                          && isCommitted(each) == (lack == Lack.COMMIT)));
+              .noneMatch(each ->
+                  each.producerId() == producerId
+                      && cluster.skipped.contains(each)
+                      && isCommitted(each) == (lack == Lack.COMMIT)));
       return List.of();
     }
     List<Batch> data =
@@ -695,18 +687,16 @@ public final class TransactionLife {
             && outlook.abortsAtMs() == null
             && outlook.ageMs() > openUntil(first, log) - beganAt + CLOCKS_APART_MS);
     if (outlook.isCommitted() != null) {
-      atEnd.add(
-          () ->
-              count(
-                  Count.WRONG_OUTCOME,
-                  isSkipped || cluster.skipped.contains(first)
-                      ? data.stream()
-                          .noneMatch(
-                              each ->
-                                  each.transaction() != null
-                                      && outlook.isCommitted().equals(each.transaction().isCommit))
-                      : log.markerOf(first) == null
-                          || outlook.isCommitted() != (log.markerOf(first).kind() == Kind.COMMIT)));
+      atEnd.add(() ->
+          count(
+              Count.WRONG_OUTCOME,
+              isSkipped || cluster.skipped.contains(first)
+                  ? data.stream()
+                      .noneMatch(each ->
+                          each.transaction() != null
+                              && outlook.isCommitted().equals(each.transaction().isCommit))
+                  : log.markerOf(first) == null
+                      || outlook.isCommitted() != (log.markerOf(first).kind() == Kind.COMMIT)));
     }
     count(
         Count.WRONG_WAITING_HELPS,
@@ -762,10 +752,9 @@ public final class TransactionLife {
 
   private static List<ActionType> typesFor(Plan plan, ModelLog log) {
     return plan.actions().stream()
-        .filter(
-            action ->
-                action.targets().stream()
-                    .anyMatch(target -> target.partition().equals(log.name.toString())))
+        .filter(action ->
+            action.targets().stream()
+                .anyMatch(target -> target.partition().equals(log.name.toString())))
         .map(Action::type)
         .toList();
   }
@@ -785,31 +774,27 @@ public final class TransactionLife {
               .flatMap(each -> each.getValue().view().open().values().stream())
               .filter(batches -> batches.get(0).offset() == abort.startOffset())
               .min((a, b) -> a.size() - b.size())
-              .filter(
-                  batches ->
-                      batches.stream()
-                          .allMatch(
-                              batch ->
-                                  batch.transaction() == null
-                                      || (cluster.skipped.contains(batch)
-                                          && (!isCommitted(batch)
-                                              || batch.offset()
-                                                  < cluster.log(abort.partition()).startOffset))))
+              .filter(batches ->
+                  batches.stream()
+                      .allMatch(batch ->
+                          batch.transaction() == null
+                              || (cluster.skipped.contains(batch)
+                                  && (!isCommitted(batch)
+                                      || batch.offset()
+                                          < cluster.log(abort.partition()).startOffset))))
               .isEmpty());
     }
     plan.actions().stream()
         .flatMap(action -> action.targets().stream())
-        .forEach(
-            target ->
-                target.findings().stream()
-                    .filter(each -> each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
-                    .forEach(
-                        each ->
-                            judgeLoss(
-                                target.partition(),
-                                each.producerId(),
-                                LossDetail.recordsOf(each).orElse(null),
-                                KindTable.of(each).lack())));
+        .forEach(target ->
+            target.findings().stream()
+                .filter(each -> each.kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
+                .forEach(each ->
+                    judgeLoss(
+                        target.partition(),
+                        each.producerId(),
+                        LossDetail.recordsOf(each).orElse(null),
+                        KindTable.of(each).lack())));
     List<ActionType> types = plan.actions().stream().map(Action::type).toList();
     count(
         Count.WRONG_ORDER_OF_STEPS,
@@ -821,9 +806,8 @@ public final class TransactionLife {
 
   private static Set<Abort> aborts(Plan plan) {
     return targets(plan, ClusterAction.ABORT_TRANSACTION).stream()
-        .flatMap(
-            target ->
-                target.offsets().stream().map(offset -> new Abort(target.partition(), offset)))
+        .flatMap(target ->
+            target.offsets().stream().map(offset -> new Abort(target.partition(), offset)))
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
@@ -853,11 +837,10 @@ public final class TransactionLife {
       cluster.log(target.partition()).view().open().values().stream()
           .map(batches -> batches.get(0))
           .filter(first -> target.offsets().contains(first.offset()))
-          .forEach(
-              first -> {
-                endedByPlan.add(first);
-                cluster.stopProducer(first.producerId());
-              });
+          .forEach(first -> {
+            endedByPlan.add(first);
+            cluster.stopProducer(first.producerId());
+          });
     }
     for (Target target : targets(plan, Note.FIND_OUTCOME)) {
       count(Count.OUTCOMES_LEFT_TO_THE_OWNER, true);

@@ -113,9 +113,8 @@ class TraceGroupsTest {
             .map(part -> (int) part.data().first() / 3)
             .collect(Collectors.toSet());
     assertTrue(!whole.isByOrder() || numbers.size() == 1, whole::toString);
-    numbers.forEach(
-        number ->
-            assertEquals(sequence.get(number).isCommit(), whole.outcome() == Outcome.COMMITTED));
+    numbers.forEach(number ->
+        assertEquals(sequence.get(number).isCommit(), whole.outcome() == Outcome.COMMITTED));
   }
 
   /** Each transaction takes three offsets of each partition. */

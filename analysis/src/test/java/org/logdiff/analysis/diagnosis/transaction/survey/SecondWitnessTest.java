@@ -162,13 +162,12 @@ class SecondWitnessTest {
     assertEquals(
         List.of(Note.SAVE_OPEN_RECORDS, Note.FIND_OUTCOME, Note.RELEASE_CONSUMERS),
         steps(report).stream()
-            .filter(
-                each ->
-                    !Set.of(
-                            Note.HOLD_PRODUCER,
-                            ClusterAction.PAUSE_COMPACTION,
-                            ClusterAction.RESUME_COMPACTION)
-                        .contains(each))
+            .filter(each ->
+                !Set.of(
+                        Note.HOLD_PRODUCER,
+                        ClusterAction.PAUSE_COMPACTION,
+                        ClusterAction.RESUME_COMPACTION)
+                    .contains(each))
             .toList(),
         report::toString);
   }

@@ -157,13 +157,12 @@ class TransactionSurveyTest {
   private static List<ActionType> stepsAboutProducers(CheckReport report) {
     return Checkup.resultOf(EvidenceView.shared(), report).plan().actions().stream()
         .filter(action -> !action.isPrecaution())
-        .filter(
-            action ->
-                action.targets().stream()
-                    .flatMap(each -> each.findings().stream())
-                    // A written broker has no producer snapshot, unless a test gives it one.
-                    .filter(each -> each.kind() != FindingKind.SNAPSHOT_MISMATCH)
-                    .anyMatch(each -> each.producerId() != null))
+        .filter(action ->
+            action.targets().stream()
+                .flatMap(each -> each.findings().stream())
+                // A written broker has no producer snapshot, unless a test gives it one.
+                .filter(each -> each.kind() != FindingKind.SNAPSHOT_MISMATCH)
+                .anyMatch(each -> each.producerId() != null))
         .map(Action::type)
         .filter(type -> type != ClusterAction.START_BROKER)
         .toList();
@@ -183,10 +182,8 @@ class TransactionSurveyTest {
         List.of(),
         plan.actions().stream()
             .takeWhile(action -> action.type() != Note.SAVE_OPEN_RECORDS)
-            .filter(
-                action ->
-                    action.effect() == ActionType.Effect.DESTROYS
-                        && action.phase() != Phase.REBUILD)
+            .filter(action ->
+                action.effect() == ActionType.Effect.DESTROYS && action.phase() != Phase.REBUILD)
             .toList());
     return plan.actions().stream()
         .filter(action -> !action.isPrecaution())
@@ -800,12 +797,11 @@ class TransactionSurveyTest {
         assertEquals(
             isCommit,
             plan.actions().stream()
-                .anyMatch(
-                    each ->
-                        PlanWords.of(each)
-                            .title()
-                            .startsWith(
-                                "Do not stop producer 7 to hide the first open records in foo-1")),
+                .anyMatch(each ->
+                    PlanWords.of(each)
+                        .title()
+                        .startsWith(
+                            "Do not stop producer 7 to hide the first open records in foo-1")),
             plan::toString);
       }
     }

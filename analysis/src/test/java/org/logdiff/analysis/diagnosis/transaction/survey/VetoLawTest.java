@@ -164,10 +164,8 @@ class VetoLawTest {
 
   private static Stream<String> claimsOf(List<Finding> findings) {
     return findings.stream()
-        .filter(
-            each ->
-                each.severity() == Severity.ERROR
-                    || each.kind() == FindingKind.HARMLESS_MARKER_LOSS)
+        .filter(each ->
+            each.severity() == Severity.ERROR || each.kind() == FindingKind.HARMLESS_MARKER_LOSS)
         .flatMap(VetoLawTest::claimsOf);
   }
 

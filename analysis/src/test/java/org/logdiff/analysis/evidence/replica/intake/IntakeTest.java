@@ -52,19 +52,17 @@ class IntakeTest {
 
   private static Set<String> findings(ComparisonReport report) {
     return report.partitions().stream()
-        .flatMap(
-            partition ->
-                partition.findings().stream()
-                    .map(
-                        finding ->
-                            partition.partition()
-                                + " "
-                                + finding.kind().id()
-                                + " on node "
-                                + partition.replicas().stream()
-                                    .filter(replica -> replica.name().equals(finding.replica()))
-                                    .map(replica -> String.valueOf(replica.nodeId()))
-                                    .collect(Collectors.joining(","))))
+        .flatMap(partition ->
+            partition.findings().stream()
+                .map(finding ->
+                    partition.partition()
+                        + " "
+                        + finding.kind().id()
+                        + " on node "
+                        + partition.replicas().stream()
+                            .filter(replica -> replica.name().equals(finding.replica()))
+                            .map(replica -> String.valueOf(replica.nodeId()))
+                            .collect(Collectors.joining(","))))
         .collect(Collectors.toSet());
   }
 

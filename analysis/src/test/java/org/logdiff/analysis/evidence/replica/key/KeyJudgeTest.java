@@ -203,13 +203,11 @@ class KeyJudgeTest {
     return others.stream()
         .flatMap(other -> other.range().unknown().stream())
         .map(OffsetRange::last)
-        .anyMatch(
-            hidden ->
-                hidden >= own.range().end()
-                    && others.stream()
-                        .allMatch(
-                            other ->
-                                other.mayHideAtOrAbove(offset) || hidden >= other.range().end()));
+        .anyMatch(hidden ->
+            hidden >= own.range().end()
+                && others.stream()
+                    .allMatch(
+                        other -> other.mayHideAtOrAbove(offset) || hidden >= other.range().end()));
   }
 
   /**
@@ -266,13 +264,12 @@ class KeyJudgeTest {
     }
     boolean oneLacksIt =
         others.stream()
-            .anyMatch(
-                other ->
-                    other.covers(latest.offset())
-                        && other.offset() < latest.offset()
-                        && !other.mayHideAtOrAbove(latest.offset())
-                        && leavesAsItIs(own, other)
-                        && couldLead(other, all));
+            .anyMatch(other ->
+                other.covers(latest.offset())
+                    && other.offset() < latest.offset()
+                    && !other.mayHideAtOrAbove(latest.offset())
+                    && leavesAsItIs(own, other)
+                    && couldLead(other, all));
     return oneLacksIt ? KeyCase.TOMBSTONE_NOT_FETCHED : null;
   }
 
@@ -284,10 +281,8 @@ class KeyJudgeTest {
   /** One that a replica with a longer log would empty, since it ends below its start, cannot. */
   private static boolean couldLead(View view, List<View> all) {
     return all.stream()
-        .noneMatch(
-            other ->
-                other.range().end() > view.range().end()
-                    && other.range().start() > view.range().end());
+        .noneMatch(other ->
+            other.range().end() > view.range().end() && other.range().start() > view.range().end());
   }
 
   /**

@@ -34,12 +34,11 @@ class KeyTableTest {
 
   private static Map<KeyHash, List<Long>> content(KeyTable table) {
     Map<KeyHash, List<Long>> content = new HashMap<>();
-    table.forEach(
-        (hash, states) ->
-            assertEquals(
-                null,
-                content.put(hash, IntStream.range(0, STATES).mapToObj(i -> states[i]).toList()),
-                "each key once"));
+    table.forEach((hash, states) ->
+        assertEquals(
+            null,
+            content.put(hash, IntStream.range(0, STATES).mapToObj(i -> states[i]).toList()),
+            "each key once"));
     return content;
   }
 
@@ -142,12 +141,11 @@ class KeyTableTest {
       SingleKeys.add(table, hash(key));
     }
     List<Long> states = new ArrayList<>();
-    table.forEach(
-        (hash, row) -> {
-          if (hash.equals(hash(0))) {
-            states.add(row[0]);
-          }
-        });
+    table.forEach((hash, row) -> {
+      if (hash.equals(hash(0))) {
+        states.add(row[0]);
+      }
+    });
     assertEquals(List.of(KeyState.value(7)), states);
   }
 
@@ -199,11 +197,10 @@ class KeyTableTest {
     KeyTable table = table(STATES, AMPLE_BYTES);
     IntStream.range(0, 40_000)
         .parallel()
-        .forEach(
-            i -> {
-              SingleKeys.add(table, hash(i % 1000));
-              SingleKeys.raise(table, hash(i % 1000), 0b111, KeyState.value(i));
-            });
+        .forEach(i -> {
+          SingleKeys.add(table, hash(i % 1000));
+          SingleKeys.raise(table, hash(i % 1000), 0b111, KeyState.value(i));
+        });
     Map<KeyHash, List<Long>> content = content(table);
     assertEquals(1000, content.size());
     for (int key = 0; key < 1000; key++) {

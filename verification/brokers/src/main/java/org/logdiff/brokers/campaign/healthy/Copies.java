@@ -106,14 +106,13 @@ final class Copies {
     Path to = next(occasion, "collect", isAtOnce ? "at-once" : "in-turn");
     List<Callable<LoadedLogdiff.Answer>> jobs = new ArrayList<>();
     for (Server broker : cluster.brokers()) {
-      jobs.add(
-          () ->
-              logdiff.run(
-                  "collect",
-                  broker.home(),
-                  "--topic=*",
-                  "--to",
-                  to.resolve(broker.name() + ".tar.zst")));
+      jobs.add(() ->
+          logdiff.run(
+              "collect",
+              broker.home(),
+              "--topic=*",
+              "--to",
+              to.resolve(broker.name() + ".tar.zst")));
     }
     for (LoadedLogdiff.Answer answer : run(jobs, isAtOnce)) {
       if (answer.status() != 0) {

@@ -61,10 +61,9 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
         .filter(action -> !torn.holdsBack(action))
         .flatMap(action -> action.findValuesAsText("type").stream())
         // The true answer to that question ends the plan.
-        .takeWhile(
-            type ->
-                evidence.truth() != Evidence.Truth.UNRECORDED_CHANGE
-                    || !type.equals("confirm-log-starts"))
+        .takeWhile(type ->
+            evidence.truth() != Evidence.Truth.UNRECORDED_CHANGE
+                || !type.equals("confirm-log-starts"))
         .filter(type -> type.equals("stop") || HARMFUL_STEP.matcher(type).matches())
         .distinct()
         .forEach(type -> faults.add("plans " + type));
@@ -116,11 +115,10 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
     return openNotes(json.path("notExamined")).allMatch(isAccepted)
         && TornCopy.elements(json.path("partitions"))
             .filter(each -> !torn.contains(each.path("partition").asText()))
-            .allMatch(
-                each ->
-                    openNotes(each).findAny().isPresent()
-                        ? openNotes(each).allMatch(isAccepted)
-                        : !each.path("verdict").asText().equals("undetermined"));
+            .allMatch(each ->
+                openNotes(each).findAny().isPresent()
+                    ? openNotes(each).allMatch(isAccepted)
+                    : !each.path("verdict").asText().equals("undetermined"));
   }
 
   private static Stream<JsonNode> openNotes(JsonNode part) {
@@ -152,9 +150,8 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
   private boolean hasUnconditionalError() {
     return json.findParents("severity").stream()
         .filter(finding -> finding.path("severity").asText().equals("error"))
-        .anyMatch(
-            finding ->
-                !finding.path("summary").asText().matches("(?is).*if the brokers are down.*"));
+        .anyMatch(finding ->
+            !finding.path("summary").asText().matches("(?is).*if the brokers are down.*"));
   }
 
   private boolean startsRunningBroker() {

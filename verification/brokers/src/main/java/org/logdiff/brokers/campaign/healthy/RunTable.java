@@ -41,19 +41,16 @@ final class RunTable {
     System.out.println(
         "| evidence | command | status 0 | 1 | 2 | 3 | asks about a start | doubts the copy | failed |");
     System.out.println("|---|---|---|---|---|---|---|---|---|");
-    rows.forEach(
-        (row, entries) ->
-            System.out.printf(
-                "| %s | %s | %d | %d | %d |%n",
-                row,
-                IntStream.rangeClosed(0, 3)
-                    .mapToObj(
-                        status ->
-                            Long.toString(
-                                entries.stream().filter(each -> each.status() == status).count()))
-                    .collect(Collectors.joining(" | ")),
-                entries.stream().filter(Entry::asksAboutStart).count(),
-                entries.stream().filter(Entry::doubtsCopy).count(),
-                entries.stream().filter(Entry::hasFailed).count()));
+    rows.forEach((row, entries) ->
+        System.out.printf(
+            "| %s | %s | %d | %d | %d |%n",
+            row,
+            IntStream.rangeClosed(0, 3)
+                .mapToObj(status ->
+                    Long.toString(entries.stream().filter(each -> each.status() == status).count()))
+                .collect(Collectors.joining(" | ")),
+            entries.stream().filter(Entry::asksAboutStart).count(),
+            entries.stream().filter(Entry::doubtsCopy).count(),
+            entries.stream().filter(Entry::hasFailed).count()));
   }
 }

@@ -39,11 +39,10 @@ record TornCopy(JsonNode json, Set<String> partitions) {
   boolean holdsBack(JsonNode action) {
     return !action.path("targets").isEmpty()
         && elements(action.path("targets"))
-            .allMatch(
-                target ->
-                    partitions.contains(target.path("partition").asText())
-                        && elements(target.path("preconditions"))
-                            .anyMatch(each -> each.asText().equals("fault-confirmed")));
+            .allMatch(target ->
+                partitions.contains(target.path("partition").asText())
+                    && elements(target.path("preconditions"))
+                        .anyMatch(each -> each.asText().equals("fault-confirmed")));
   }
 
   /** What such an answer must not do. */

@@ -72,9 +72,8 @@ final class Traffic {
         Server.WAIT_MS,
         () ->
             names.stream()
-                .allMatch(
-                    name ->
-                        rounds.getOrDefault(name, 0) >= before.getOrDefault(name, 0) + moreRounds));
+                .allMatch(name ->
+                    rounds.getOrDefault(name, 0) >= before.getOrDefault(name, 0) + moreRounds));
   }
 
   /** Whether the cleaner is at work on a partition, whose name is as in accounts-0. */

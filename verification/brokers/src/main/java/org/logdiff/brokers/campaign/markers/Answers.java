@@ -68,11 +68,10 @@ record Answers(
   /** For whoever looks into a failure. */
   void listLosses() throws IOException {
     List<String> lines = new ArrayList<>();
-    logs.forEach(
-        (partition, log) ->
-            log.records().stream()
-                .filter(TrueRecord::lacksMarker)
-                .forEach(each -> lines.add(partition + " " + each)));
+    logs.forEach((partition, log) ->
+        log.records().stream()
+            .filter(TrueRecord::lacksMarker)
+            .forEach(each -> lines.add(partition + " " + each)));
     Files.write(history.resolve("losses.txt"), lines);
   }
 }

@@ -94,12 +94,11 @@ record Outages(Path directory, Variety variety, Nodes nodes, Applications applic
       throws Exception {
     Map<Integer, List<Integer>> leaders = new TreeMap<>();
     Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
-    replicas.forEach(
-        (number, brokers) -> {
-          leaders.put(number, brokers.subList(0, 1));
-          moves.put(
-              new TopicPartition(name, number), Optional.of(new NewPartitionReassignment(brokers)));
-        });
+    replicas.forEach((number, brokers) -> {
+      leaders.put(number, brokers.subList(0, 1));
+      moves.put(
+          new TopicPartition(name, number), Optional.of(new NewPartitionReassignment(brokers)));
+    });
     nodes.admin().createTopics(List.of(new NewTopic(name, leaders).configs(settings))).all().get();
     nodes.admin().alterPartitionReassignments(moves).all().get();
   }

@@ -16,9 +16,8 @@ record PartitionJudge(TrueLog log, Shown shown, Said said) {
       ofClaim(claim).ifPresent(outcome -> rulings.add(new Ruling(outcome, claim)));
     }
     said.markers()
-        .forEach(
-            (offset, type) ->
-                rulings.add(new Ruling(ofMarker(offset, type), type + " from offset " + offset)));
+        .forEach((offset, type) ->
+            rulings.add(new Ruling(ofMarker(offset, type), type + " from offset " + offset)));
     if (isSound()) {
       rulings.add(new Ruling(ofSoundPartition(), said.errors()));
     } else if (shown.isAtRest()) {
@@ -130,9 +129,8 @@ record PartitionJudge(TrueLog log, Shown shown, Said said) {
     }
     return said.claims().stream()
             .filter(claim -> claim.ending() == Ending.UNKNOWN)
-            .anyMatch(
-                claim ->
-                    log.records().stream().filter(TrueRecord::lacksMarker).anyMatch(claim::warnsOf))
+            .anyMatch(claim ->
+                log.records().stream().filter(TrueRecord::lacksMarker).anyMatch(claim::warnsOf))
         ? Outcome.HARMLESS_SKIP_CALLED_AN_ERROR
         : Outcome.FALSE_ALARM;
   }

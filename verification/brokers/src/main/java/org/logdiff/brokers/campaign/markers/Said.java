@@ -47,13 +47,12 @@ record Said(
       report.path("notExamined").forEach(said::addNote);
       report
           .path("transactions")
-          .forEach(
-              each ->
-                  said.add(
-                      Claim.Kind.LISTED,
-                      each,
-                      Stream.of(each.path("data")),
-                      ending(each.path("outcome").asText())));
+          .forEach(each ->
+              said.add(
+                  Claim.Kind.LISTED,
+                  each,
+                  Stream.of(each.path("data")),
+                  ending(each.path("outcome").asText())));
     }
     answer
         .json()
@@ -68,11 +67,10 @@ record Said(
       Ending marker = MARKER_STEPS.get(action.path("type").asText());
       if (marker != null) {
         entries(action.path("targets"), partition)
-            .forEach(
-                target ->
-                    target
-                        .path("offsets")
-                        .forEach(offset -> said.markers.put(offset.asLong(), marker)));
+            .forEach(target ->
+                target
+                    .path("offsets")
+                    .forEach(offset -> said.markers.put(offset.asLong(), marker)));
       }
     }
     return said;

@@ -20,13 +20,11 @@ record TrueLog(List<TrueRecord> records, boolean hasLoggedSkip) {
   List<TrueRecord> openWith(long offset) {
     return records.stream()
         .filter(first -> first.offset() == offset)
-        .flatMap(
-            first ->
-                records.stream()
-                    .filter(
-                        each ->
-                            each.producerId() == first.producerId()
-                                && each.markerOffset() == first.markerOffset()))
+        .flatMap(first ->
+            records.stream()
+                .filter(each ->
+                    each.producerId() == first.producerId()
+                        && each.markerOffset() == first.markerOffset()))
         .toList();
   }
 }

@@ -71,10 +71,8 @@ final class TrueLogs {
       if (Files.isDirectory(replica)) {
         List<RecordBatch> tail =
             LogFiles.batches(replica).stream()
-                .filter(
-                    each ->
-                        leaderEpochs.getOrDefault(each.baseOffset(), -1)
-                            != each.partitionLeaderEpoch())
+                .filter(each ->
+                    leaderEpochs.getOrDefault(each.baseOffset(), -1) != each.partitionLeaderEpoch())
                 .toList();
         records.addAll(reader.log(partition, tail).records());
       }

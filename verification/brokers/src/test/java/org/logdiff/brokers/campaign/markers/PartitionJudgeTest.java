@@ -79,8 +79,8 @@ class PartitionJudgeTest {
   void anOpenTailIsJudgedByTheRecordsThatTheCopyHad() throws IOException {
     String json =
         """
-    {"blocked": [{"partition": "foo-0", "open": [{"producerId": 7, "offsets": [1, 2], "outcome": "abort"}]}]}
-    """;
+        {"blocked": [{"partition": "foo-0", "open": [{"producerId": 7, "offsets": [1, 2], "outcome": "abort"}]}]}
+        """;
     assertEquals(List.of(Outcome.FALSE_OUTCOME_STATED), judge(HIDDEN, withTail(), json));
     assertEquals(
         List.of(Outcome.FALSE_OUTCOME_STATED),
@@ -104,18 +104,18 @@ class PartitionJudgeTest {
 
   private static String finding(String id, String type, long first, long last) {
     return """
-        {"partitions": [{"partition": "foo-0", "findings": [{
-          "id": "%s", "severity": "error", "certainty": "proven", "producerId": 7,
-          "summary": "all replicas lack the %s marker", "fault": {"records": [[%d, %d]]}}]}]}
-        """
+    {"partitions": [{"partition": "foo-0", "findings": [{
+      "id": "%s", "severity": "error", "certainty": "proven", "producerId": 7,
+      "summary": "all replicas lack the %s marker", "fault": {"records": [[%d, %d]]}}]}]}
+    """
         .formatted(id, type, first, last);
   }
 
   private static String plan(String type) {
     return """
-        {"plan": {"steps": [{"actions": [{
-          "type": "%s-transaction", "targets": [{"partition": "foo-0", "offsets": [0]}]}]}]}}
-        """
+    {"plan": {"steps": [{"actions": [{
+      "type": "%s-transaction", "targets": [{"partition": "foo-0", "offsets": [0]}]}]}]}}
+    """
         .formatted(type);
   }
 

@@ -77,12 +77,11 @@ public final class MissedAbort implements Cause {
     for (int loser : none.losers()) {
       traces
           .on(inquiry.difference(), loser)
-          .ifPresent(
-              aborts ->
-                  inquiry.add(
-                      loser,
-                      wasNeverDeleted && !aborts.isEmpty() ? ORDINARY : POSSIBLE,
-                      new Event(aborts)));
+          .ifPresent(aborts ->
+              inquiry.add(
+                  loser,
+                  wasNeverDeleted && !aborts.isEmpty() ? ORDINARY : POSSIBLE,
+                  new Event(aborts)));
     }
   }
 

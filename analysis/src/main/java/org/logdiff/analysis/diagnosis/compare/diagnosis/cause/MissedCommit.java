@@ -203,10 +203,8 @@ public final class MissedCommit implements Cause {
 
   private Stream<EndMissedByIndex> inIndex(Difference difference) {
     return transactions.missedByIndex().stream()
-        .filter(
-            missed ->
-                missed.replica() == difference.holder()
-                    && difference.offset() < missed.endOffset());
+        .filter(missed ->
+            missed.replica() == difference.holder() && difference.offset() < missed.endOffset());
   }
 
   /**
@@ -266,10 +264,9 @@ public final class MissedCommit implements Cause {
 
   private boolean isAbortedInIndex(VanishedTransaction open) {
     return transactions.abortedOn(open.replica(), open.producerId()).stream()
-        .anyMatch(
-            entry ->
-                entry.firstOffset() <= open.lastOffset()
-                    && entry.lastOffset() == open.nextEnd().firstOffset());
+        .anyMatch(entry ->
+            entry.firstOffset() <= open.lastOffset()
+                && entry.lastOffset() == open.nextEnd().firstOffset());
   }
 
   private static CauseWords removedAsAborted(String name, long producerId, long firstOffset) {

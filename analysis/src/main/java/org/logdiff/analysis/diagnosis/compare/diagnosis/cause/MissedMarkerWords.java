@@ -74,19 +74,18 @@ public final class MissedMarkerWords {
     boolean isCut = ends.size() == KeyEvaluation.MISSED_ENDS;
     return ends.stream()
             .limit(KeyEvaluation.MISSED_ENDS - 1)
-            .map(
-                missed ->
-                    "producer "
-                        + missed.producerId()
-                        + " below "
-                        + missed.before()
-                        + ", which "
-                        + (missed.wrongEndOffset() < 0
-                            ? "a marker that has been removed since"
-                            : "the marker at offset " + missed.wrongEndOffset())
-                        + " "
-                        + outcome
-                        + " there instead")
+            .map(missed ->
+                "producer "
+                    + missed.producerId()
+                    + " below "
+                    + missed.before()
+                    + ", which "
+                    + (missed.wrongEndOffset() < 0
+                        ? "a marker that has been removed since"
+                        : "the marker at offset " + missed.wrongEndOffset())
+                    + " "
+                    + outcome
+                    + " there instead")
             .collect(Collectors.joining(or))
         + (isCut ? "; or of another producer" : "");
   }
@@ -94,17 +93,16 @@ public final class MissedMarkerWords {
   /** The last of as many as are looked for stands for any producer's. */
   private static List<Fault> faultsOf(List<MissedEnd> ends) {
     return IntStream.range(0, ends.size())
-        .mapToObj(
-            i ->
-                new Fault(
-                    LifeEvent.MISLED_CLEANER,
-                    i == KeyEvaluation.MISSED_ENDS - 1 ? null : ends.get(i).producerId(),
-                    List.of(
-                        new OffsetRange(
-                            Math.min(ends.get(i).after() + 1, ends.get(i).before()),
-                            ends.get(i).before())),
-                    false,
-                    List.of()))
+        .mapToObj(i ->
+            new Fault(
+                LifeEvent.MISLED_CLEANER,
+                i == KeyEvaluation.MISSED_ENDS - 1 ? null : ends.get(i).producerId(),
+                List.of(
+                    new OffsetRange(
+                        Math.min(ends.get(i).after() + 1, ends.get(i).before()),
+                        ends.get(i).before())),
+                false,
+                List.of()))
         .toList();
   }
 }

@@ -159,12 +159,9 @@ final class OtherOutcome implements Cause {
   private List<Reading> onOthers(KeyEvaluation key, TransactionPart part) {
     return key.judge(otherwise(List.of(part))).stream()
         .filter(other -> other.row() != KeyCase.HIDDEN_BY_DAMAGE)
-        .map(
-            other ->
-                new Reading(
-                    kindOf(other.row()),
-                    context.name(other.replica()),
-                    outcomes(List.of(part), true)))
+        .map(other ->
+            new Reading(
+                kindOf(other.row()), context.name(other.replica()), outcomes(List.of(part), true)))
         .toList();
   }
 

@@ -75,12 +75,11 @@ public final class SkippedTombstone implements CauseAcrossKeys {
     PartitionContext context = evidence.context();
     byReplica =
         IntStream.range(0, context.replicas().size())
-            .mapToObj(
-                r ->
-                    TombstoneSkipping.of(
-                        context.cluster().configuration(),
-                        context.replicas().get(r).nodeId(),
-                        firstRemovedOffset(evidence.partition().survey(), r)))
+            .mapToObj(r ->
+                TombstoneSkipping.of(
+                    context.cluster().configuration(),
+                    context.replicas().get(r).nodeId(),
+                    firstRemovedOffset(evidence.partition().survey(), r)))
             .toList();
   }
 
@@ -169,9 +168,8 @@ public final class SkippedTombstone implements CauseAcrossKeys {
   @Override
   public List<PossibleCauses> revise(int key, List<PossibleCauses> some, CauseSearch search) {
     return some.stream()
-        .map(
-            each ->
-                (areGapsTooFew && isOnlySkipped(each)) || isFarFetched(each) ? without(each) : each)
+        .map(each ->
+            (areGapsTooFew && isOnlySkipped(each)) || isFarFetched(each) ? without(each) : each)
         .toList();
   }
 

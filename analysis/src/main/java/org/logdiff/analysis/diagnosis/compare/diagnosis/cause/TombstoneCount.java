@@ -109,12 +109,8 @@ final class TombstoneCount implements CauseAcrossKeys {
     List<KeyGroups.Range> suspected =
         LazyList.filter(groups.all(), group -> groups.keysOf(group).anyMatch(mayBeDeleted::get));
     OffsetDemand atMost = demandOfMarkers();
-    suspected.forEach(
-        group ->
-            groups
-                .keysOf(group)
-                .mapToLong(groups::highestOffset)
-                .forEach(atMost::addTombstoneAbove));
+    suspected.forEach(group ->
+        groups.keysOf(group).mapToLong(groups::highestOffset).forEach(atMost::addTombstoneAbove));
     if (atMost.shortage().isEmpty()) {
       return;
     }
@@ -254,10 +250,8 @@ final class TombstoneCount implements CauseAcrossKeys {
       explanation
           .difference()
           .losers()
-          .forEach(
-              loser ->
-                  causes.add(
-                      new PossibleCause(loser, Support.TRACED, new LostRange.Unexplained())));
+          .forEach(loser ->
+              causes.add(new PossibleCause(loser, Support.TRACED, new LostRange.Unexplained())));
     }
     return new PossibleCauses(
         explanation.difference(), explanation.tombstone(), causes, explanation.inSync(), count);

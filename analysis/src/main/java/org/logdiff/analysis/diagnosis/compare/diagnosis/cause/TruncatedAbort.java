@@ -75,9 +75,8 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
             .filter(election -> election.isUnclean() && !isRestartAfterOutage(election, difference))
             .mapToInt(PartitionEvent::leaderEpoch)
             .filter(epoch -> firstGap < context.startOfEpoch(epoch))
-            .anyMatch(
-                epoch ->
-                    difference.holders().noneMatch(r -> context.receivedAllSinceEpoch(r, epoch)));
+            .anyMatch(epoch ->
+                difference.holders().noneMatch(r -> context.receivedAllSinceEpoch(r, epoch)));
     if (haveHoldersTruncatedAboveGap
         && evidence.details().transactionUse() == TransactionUse.IN_PARTITION) {
       inquiry.addForLosers(POSSIBLE, new Event());
@@ -101,9 +100,8 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
     }
     List<PartitionEvent> within =
         truncatingElectionsAfter(offset)
-            .filter(
-                election ->
-                    context.startOfEpoch(election.leaderEpoch()) <= transaction.nextOffset())
+            .filter(election ->
+                context.startOfEpoch(election.leaderEpoch()) <= transaction.nextOffset())
             .toList();
     // A cleaner goes by an unflushed marker too, so a crashed leader may itself have removed the
     // record.
@@ -140,11 +138,10 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
 
   private boolean isAbortLostOnAll(TransactionPart transaction, long offset) {
     return evidence.transactions().lostOnAll().stream()
-        .anyMatch(
-            loss ->
-                loss.producerId() == transaction.producerId()
-                    && loss.offsets().contains(offset)
-                    && !Boolean.TRUE.equals(loss.isCommit()));
+        .anyMatch(loss ->
+            loss.producerId() == transaction.producerId()
+                && loss.offsets().contains(offset)
+                && !Boolean.TRUE.equals(loss.isCommit()));
   }
 
   record Event() implements ReplicaEvent.WrongAssumption {

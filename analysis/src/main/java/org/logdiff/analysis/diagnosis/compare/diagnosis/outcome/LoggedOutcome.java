@@ -69,13 +69,12 @@ record LoggedOutcome(OutcomeEvidence evidence) implements OutcomeRule {
     return part.decision()
         .map(CoordinatorWord.Decision::isCommit)
         .filter(isCommit -> !evidence.isAgainstIsr(part, isCommit))
-        .filter(
-            isCommit ->
-                evidence.isCertainlyLost(part)
-                    || evidence.details().abortsInOutages().contains(part)
-                    || (!inquiry.ifCommitted().faults().areNone()
-                        && !(isCommit && doesOwnAbortExplainAll(inquiry))
-                        && !blamesSeveralWithoutOutage(part, isCommit)))
+        .filter(isCommit ->
+            evidence.isCertainlyLost(part)
+                || evidence.details().abortsInOutages().contains(part)
+                || (!inquiry.ifCommitted().faults().areNone()
+                    && !(isCommit && doesOwnAbortExplainAll(inquiry))
+                    && !blamesSeveralWithoutOutage(part, isCommit)))
         .map(isCommit -> inquiry.decided(isCommit, Basis.COORDINATOR));
   }
 

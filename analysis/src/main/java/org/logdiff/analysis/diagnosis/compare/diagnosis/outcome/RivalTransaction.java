@@ -43,10 +43,9 @@ record RivalTransaction(OutcomeEvidence evidence) implements OutcomeRule.Objecti
     return decisions.stream()
         .filter(each -> !each.isCommit() && each.isInDoubt())
         .map(Decision::part)
-        .filter(
-            part ->
-                evidence.transactions().contradicting(part, false) > 0
-                    && !evidence.isCertainlyLost(part))
+        .filter(part ->
+            evidence.transactions().contradicting(part, false) > 0
+                && !evidence.isCertainlyLost(part))
         .filter(this::hasRival)
         .toList();
   }
@@ -57,12 +56,11 @@ record RivalTransaction(OutcomeEvidence evidence) implements OutcomeRule.Objecti
         .flatMap(key -> key.unprovenParts().stream())
         .distinct()
         .filter(other -> (other.holders() & part.holders()) == 0 && assumed.isCommitted(other))
-        .anyMatch(
-            other ->
-                !evidence
-                    .faults(assumed, List.of(part, other))
-                    .areFewerThan(
-                        evidence.faults(
-                            assumed.with(part, true).with(other, false), List.of(part, other))));
+        .anyMatch(other ->
+            !evidence
+                .faults(assumed, List.of(part, other))
+                .areFewerThan(
+                    evidence.faults(
+                        assumed.with(part, true).with(other, false), List.of(part, other))));
   }
 }

@@ -55,15 +55,14 @@ record TombstonesInstead(OutcomeEvidence evidence) implements OutcomeRule.Object
         .collect(Collectors.groupingBy(TransactionPart::holders))
         .entrySet()
         .stream()
-        .flatMap(
-            group -> {
-              List<TransactionPart> weak = group.getValue().stream().filter(this::isWeak).toList();
-              return (Integer.bitCount(group.getKey()) == 1
-                          && (group.getKey() & withLostTombstone) != 0)
-                      || takeSeveralAbsences(weak, group.getValue())
-                  ? weak.stream()
-                  : Stream.empty();
-            })
+        .flatMap(group -> {
+          List<TransactionPart> weak = group.getValue().stream().filter(this::isWeak).toList();
+          return (Integer.bitCount(group.getKey()) == 1
+                      && (group.getKey() & withLostTombstone) != 0)
+                  || takeSeveralAbsences(weak, group.getValue())
+              ? weak.stream()
+              : Stream.empty();
+        })
         .toList();
   }
 
@@ -71,10 +70,8 @@ record TombstonesInstead(OutcomeEvidence evidence) implements OutcomeRule.Object
   private int replicasWithLostTombstone() {
     return evidence.details().keys().stream()
         .flatMap(key -> key.judge(evidence.assumed()).stream())
-        .filter(
-            each ->
-                each.row() == KeyCase.TOMBSTONE_ELSEWHERE
-                    || each.row() == KeyCase.KEY_GONE_ELSEWHERE)
+        .filter(each ->
+            each.row() == KeyCase.TOMBSTONE_ELSEWHERE || each.row() == KeyCase.KEY_GONE_ELSEWHERE)
         .mapToInt(each -> 1 << each.replica())
         .reduce(0, (a, b) -> a | b);
   }
@@ -83,14 +80,13 @@ record TombstonesInstead(OutcomeEvidence evidence) implements OutcomeRule.Object
   private boolean takeSeveralAbsences(List<TransactionPart> some, List<TransactionPart> all) {
     long lastBegin = all.get(all.size() - 1).firstOffset();
     return some.stream()
-        .anyMatch(
-            part ->
-                evidence
-                        .transactions()
-                        .endOf(part)
-                        .map(TransactionEnd::offset)
-                        .orElse(part.nextOffset())
-                    < lastBegin);
+        .anyMatch(part ->
+            evidence
+                    .transactions()
+                    .endOf(part)
+                    .map(TransactionEnd::offset)
+                    .orElse(part.nextOffset())
+                < lastBegin);
   }
 
   /** Whether tombstones that its holders missed explain a part's values about as well. */
