@@ -25,6 +25,7 @@
     <module>analysis</module>
     <module>live</module>
     <module>cli</module>
+    <module>repair</module>
   </modules>
 
   <properties>

@@ -5,6 +5,7 @@ import java.io.FileOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.function.ToIntFunction;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.input.unpack.Unpacker;
@@ -29,6 +30,14 @@ public final class Main {
   }
 
   public static void main(String[] arguments) throws Exception {
+    enter(console -> {
+      FailedRun.reportOnSignals(console, arguments);
+      return Program.run(console, arguments);
+    });
+  }
+
+  /** Prepares this JVM and its console for a program, and ends with that program's exit status. */
+  public static void enter(ToIntFunction<Console> program) throws Exception {
     // Else an Arabic user would get other digits, in names of segments and in JSON too.
     Locale.setDefault(Locale.ROOT);
     // Else picocli opens all jars in search of Groovy, and loads converters that no option needs.
@@ -38,7 +47,7 @@ public final class Main {
     FileOutputStream err = new FileOutputStream(FileDescriptor.err);
     // Left to the JVM, these errors would give status 1, which says that logdiff found an error.
     try {
-      status = run(arguments);
+      status = run(program);
     } catch (LinkageError e) {
       err.write(("logdiff: incomplete installation: " + e + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (OutOfMemoryError e) {
@@ -47,13 +56,12 @@ public final class Main {
     System.exit(status);
   }
 
-  private static int run(String[] arguments) throws Exception {
+  private static int run(ToIntFunction<Console> program) throws Exception {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     TemporaryFiles.removeAbandoned(temporary);
     Console console = Console.ofProcess();
     console.use(new EvidenceView(new Unpacker(temporary)));
-    FailedRun.reportOnSignals(console, arguments);
     HeapGuard.watch(console.interruption());
-    return Program.run(console, arguments);
+    return program.applyAsInt(console);
   }
 }

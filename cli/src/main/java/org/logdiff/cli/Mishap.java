@@ -11,7 +11,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** What the user is told when a run could not do its work. */
-final class Mishap {
+public final class Mishap {
   private Mishap() {}
 
   /** The arguments make no sense. */
@@ -52,7 +52,7 @@ final class Mishap {
   }
 
   /** Something was thrown that no command expected. */
-  static ExitStatus of(Throwable problem, Console console) {
+  public static ExitStatus of(Throwable problem, Console console) {
     if (isBehind(problem, Interruption.Interrupted.class)) {
       console.complain("interrupted");
       return ExitStatus.NOT_DONE;

@@ -9,7 +9,6 @@ import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.option.ConfigOption;
 import org.logdiff.cli.option.SchemaOptions;
-import org.logdiff.cli.step.ScriptStep;
 import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -33,9 +32,6 @@ public final class Program {
     EvidenceView ofProcess = console.view();
     try (EvidenceView ofRun = ofProcess.newRun()) {
       console.use(ofRun);
-      if (arguments.length > 0 && arguments[0].equals(ScriptStep.OPTION)) {
-        return finish(console, runScriptStep(console, arguments));
-      }
       return run(console, () -> CommandTree.of(console, arguments), arguments);
     } finally {
       console.use(ofProcess);
@@ -48,18 +44,6 @@ public final class Program {
       reportFailure(console, arguments);
     }
     return status;
-  }
-
-  private static ExitStatus runScriptStep(Console console, String... arguments) {
-    try {
-      return ExitStatus.ofCode(
-          CommandLine.populateCommand(new ScriptStep(console), arguments).call());
-    } catch (ParameterException problem) {
-      console.complain(problem.getMessage());
-      return ExitStatus.NOT_DONE;
-    } catch (Throwable problem) { // the last stop for errors of the JVM too
-      return Mishap.of(problem, console);
-    }
   }
 
   private static void reportFailure(Console console, String... arguments) {

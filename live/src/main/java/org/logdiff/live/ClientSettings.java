@@ -6,9 +6,11 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +49,33 @@ public record ClientSettings(
     return LOADERS.computeIfAbsent(
         urls.toString(),
         any -> new URLClassLoader(urls.toArray(URL[]::new), ClientSettings.class.getClassLoader()));
+  }
+
+  /**
+   * Creates one of Kafka's clients, which finds the plug-ins and trusts the files that these
+   * settings name.
+   *
+   * @param client may change the properties that it gets
+   * @throws IOException if the settings cannot be used; the message has no credentials
+   */
+  public <T> T create(Function<Map<String, Object>, T> client) throws IOException {
+    Map<String, Object> all = new HashMap<>(properties);
+    Certificates.trustFiles(all);
+    all.put("bootstrap.servers", toString());
+    ClassLoader before = Thread.currentThread().getContextClassLoader();
+    Thread.currentThread().setContextClassLoader(plugins());
+    try {
+      return client.apply(all);
+    } catch (RuntimeException | LinkageError e) {
+      throw new IOException(KafkaWire.UNUSABLE + explain(e));
+    } finally {
+      Thread.currentThread().setContextClassLoader(before);
+    }
+  }
+
+  /** What a client with these settings has thrown, for people and without the credentials. */
+  public String explain(Throwable problem) {
+    return KafkaWire.explain(problem, new Secrets(properties));
   }
 
   /** Without the properties, which hold secrets. */

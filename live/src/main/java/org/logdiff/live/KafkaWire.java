@@ -96,7 +96,7 @@ final class KafkaWire implements Brokers {
   private static final int FETCH_BY_TOPIC_ID = 13;
   private static final int FETCH_LATEST = 17;
   private static final int LIST_OFFSETS_WITH_LOCAL_START = 8;
-  private static final String UNUSABLE = "the client's settings are unusable: ";
+  static final String UNUSABLE = "the client's settings are unusable: ";
   private static final long LONGEST_THROTTLE_MS = 600_000;
   private static final long LEAST_RECONNECT_PAUSE_MS = 2_000;
   private static final TopicPartition METADATA_LOG = new TopicPartition("__cluster_metadata", 0);
@@ -206,7 +206,7 @@ final class KafkaWire implements Brokers {
     return peers.computeIfAbsent(host + ":" + port, address -> new Peer(host, port));
   }
 
-  private static String explain(Throwable problem, Secrets secrets) {
+  static String explain(Throwable problem, Secrets secrets) {
     List<String> messages = new ArrayList<>();
     for (Throwable each = problem; each != null && messages.size() < 5; each = each.getCause()) {
       // Its parser quotes the word at which it stops, which may be part of a password.

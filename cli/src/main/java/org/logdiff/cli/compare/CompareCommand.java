@@ -34,6 +34,7 @@ import org.logdiff.cli.compare.json.JsonRenderer;
 import org.logdiff.cli.compare.json.JsonSize;
 import org.logdiff.cli.compare.script.PlanScript;
 import org.logdiff.cli.compare.script.RemedyScript;
+import org.logdiff.cli.compare.script.ScriptOrigin;
 import org.logdiff.cli.compare.text.TextRenderer;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.EarlyNotices;
@@ -524,6 +525,13 @@ public final class CompareCommand extends ConsoleCommand {
                 document(recipe, redaction, shown, keys, start)
                     .renderIncident(chosen, remembered, json));
     Optional<Path> stateFile = remembered.filter(ShownState::showsNames).map(ShownState::file);
+    ScriptOrigin origin =
+        new ScriptOrigin(
+            tool(redaction),
+            run,
+            stateFile,
+            schemas.absoluteArguments(),
+            console.printable().inputs());
     boolean allWritten =
         pages.write(
                 console,
@@ -541,19 +549,8 @@ public final class CompareCommand extends ConsoleCommand {
                                 keys,
                                 start.toEpochMilli()))
                         .render(chosen, page),
-                script ->
-                    new RemedyScript(tool(redaction), run, stateFile)
-                        .with(console.printable().inputs())
-                        .render(shown, script),
-                script ->
-                    new PlanScript(
-                            tool(redaction),
-                            run,
-                            stateFile,
-                            keys.decoder(),
-                            schemas.absoluteArguments())
-                        .with(console.printable().inputs())
-                        .render(shown.plan(), script))
+                () -> RemedyScript.of(shown, origin),
+                () -> PlanScript.of(shown.plan(), origin, keys.decoder()))
             && written;
     allWritten &=
         pages.writeKeys(

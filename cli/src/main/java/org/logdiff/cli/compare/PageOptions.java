@@ -6,21 +6,23 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.compare.script.Script;
 import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.decide.DecisionTable;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.cli.key.history.AffectedKeys;
 import org.logdiff.cli.key.history.DisputedKeysFile;
 import org.logdiff.cli.option.FormOptions;
 import org.logdiff.cli.output.decode.RecordDecoder;
-import org.logdiff.cli.step.DecisionTable;
 import picocli.CommandLine.Option;
 
 /** Files for people that are written beside the results. */
@@ -228,10 +230,7 @@ public final class PageOptions {
    * @return false if one could not be written; this has then been complained about
    */
   public boolean write(
-      Console console,
-      FormOptions.Rendering page,
-      ScriptFile.Rendering remedy,
-      ScriptFile.Rendering plan) {
+      Console console, FormOptions.Rendering page, Supplier<Script> remedy, Supplier<Script> plan) {
     boolean isPageWritten = FormOptions.writeTo(report, console, page);
     boolean isRemedyWritten = ScriptFile.write("--remedy-script", remedyScript, console, remedy);
     return ScriptFile.write("--plan-script", planScript, console, plan)

@@ -215,6 +215,10 @@ public final class Console {
     return inIsTerminal && outIsTerminal;
   }
 
+  public boolean inIsTerminal() {
+    return inIsTerminal;
+  }
+
   public boolean outIsTerminal() {
     return outIsTerminal;
   }

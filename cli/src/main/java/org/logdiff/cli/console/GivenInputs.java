@@ -211,10 +211,13 @@ public final class GivenInputs {
     return options.stream().anyMatch(option -> option.name().equals(CLUSTER));
   }
 
-  /** The statements that a comparison of the running cluster repeats, quoted for a shell. */
-  public String statementsForCluster() {
-    List<String> parts = stating(Command.of("logdiff", CLUSTER + " \"$BOOTSTRAP_SERVER\"")).parts();
-    return String.join(" ", parts.subList(2, parts.size()));
+  /** The statements that a comparison of the running cluster repeats. */
+  public List<String> statementsForCluster() {
+    return options.stream()
+        .filter(option -> STATEMENTS.contains(option.name()))
+        .filter(option -> !option.name().equals(AWAY) || hasCluster() || !namesAwayBroker())
+        .map(option -> option.name() + (option.value() == null ? "" : "=" + option.value()))
+        .toList();
   }
 
   private static boolean has(Command command, String option) {

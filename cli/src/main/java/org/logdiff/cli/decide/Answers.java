@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.analysis.advice.repair.Copies;
 import org.logdiff.analysis.advice.repair.Decision;
 import org.logdiff.analysis.advice.repair.Decisions;
 import org.logdiff.analysis.advice.repair.SavedKey;
@@ -123,7 +124,8 @@ public final class Answers {
    * @param isWrittenSince whether the log has a newer record of a key than the saved file
    * @throws Refused after all files are read, so that one run names each that has to be corrected
    */
-  public Read read(FreshCopies copies, RecordDecoder decoder, Predicate<SavedKey> isWrittenSince)
+  public Read read(
+      Optional<Copies> copies, RecordDecoder decoder, Predicate<SavedKey> isWrittenSince)
       throws IOException {
     Decision[] ofTables = new Decision[decisions.saved().size()];
     List<FilledTable.Read> tables = new ArrayList<>();

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.repair.BadInput;
 import org.logdiff.analysis.advice.repair.ControlId;
+import org.logdiff.analysis.advice.repair.Copies;
 import org.logdiff.analysis.advice.repair.Decision;
 import org.logdiff.analysis.advice.repair.Decisions;
 import org.logdiff.analysis.advice.repair.Digests;
@@ -125,7 +126,7 @@ public final class FilledTable {
       char delimiter,
       Decisions decisions,
       Decision[] ofThisRun,
-      FreshCopies copies,
+      Optional<Copies> copies,
       Predicate<SavedKey> isWrittenSince)
       throws IOException {
     FilledTable table = new FilledTable(file, decisions, ofThisRun, isWrittenSince);
@@ -133,7 +134,7 @@ public final class FilledTable {
       file.readRows(delimiter, (cells, line) -> table.take(cells, line, ids));
     }
     if (table.check.hasWrongControls()) {
-      table.check.check(file.path(), copies.ifPossible());
+      table.check.check(file.path(), copies);
     }
     decisions.saved().forEach(table::answer);
     return table.result();

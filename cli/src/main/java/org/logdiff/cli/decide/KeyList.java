@@ -8,6 +8,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.logdiff.analysis.advice.repair.BadInput;
 import org.logdiff.analysis.advice.repair.ControlKeys;
+import org.logdiff.analysis.advice.repair.Copies;
 import org.logdiff.analysis.advice.repair.Decisions;
 import org.logdiff.analysis.advice.repair.ListCheck;
 import org.logdiff.analysis.advice.repair.SavedKey;
@@ -50,8 +51,8 @@ public final class KeyList {
     this.decoder = decoder;
   }
 
-  Read read(List<ListLayout> layouts, FreshCopies fresh) throws IOException {
-    ListCheck check = new ListCheck(topic, decisions, fresh.ifPossible(), isWrittenSince);
+  Read read(List<ListLayout> layouts, Optional<Copies> fresh) throws IOException {
+    ListCheck check = new ListCheck(topic, decisions, fresh, isWrittenSince);
     List<KnownKey> undisputed = check.controls(true).stream().map(this::known).toList();
     List<KnownKey> gone = check.controls(false).stream().map(this::known).toList();
     for (ListReading reading : readings(layouts, undisputed)) {

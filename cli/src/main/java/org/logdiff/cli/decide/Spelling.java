@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.logdiff.cli.output.decode.ConnectJson;
 import org.logdiff.cli.output.decode.ReadableKeys;
-import org.logdiff.cli.writer.Escaped;
+import org.logdiff.cli.row.Escaped;
 import org.logdiff.format.Bytes;
 
 /** How a list may spell the keys of a topic. */

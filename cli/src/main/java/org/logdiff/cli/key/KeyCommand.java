@@ -378,9 +378,7 @@ public final class KeyCommand extends ConsoleCommand {
             "--remedy-script",
             remedyScript,
             console,
-            script ->
-                new MisdirectedScript(tool(), MisdirectionWords::of)
-                    .render(diagnosis.answers(), script));
+            () -> new MisdirectedScript(tool(), MisdirectionWords::of).of(diagnosis.answers()));
     return (written && search.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
         .and(statusOfReturningKeys(diagnosis))
         .and(search.gaps().isEmpty() ? ExitStatus.CLEAN : ExitStatus.UNDETERMINED)

@@ -128,10 +128,8 @@ public final class Gate {
   /**
    * Whether a replica may be dropped. Even a proven diagnosis can be wrong, so its records must be
    * saved first.
-   *
-   * @param canFetch false if the script leaves the backup to the operator
    */
-  public RebuildClearance clear(Rebuild rebuild, boolean canFetch) {
+  public RebuildClearance clear(Rebuild rebuild) {
     ScopedPartition partition = decisions.scope().get(rebuild.partition());
     if (rebuild.isSourceDamaged()) {
       return RebuildClearance.SOURCE_IS_DAMAGED;
@@ -144,7 +142,7 @@ public final class Gate {
     } else if (rebuild.areKeysSaved()) {
       return RebuildClearance.KEYS_ARE_SAVED;
     }
-    return canFetch ? RebuildClearance.NOT_SAVED : RebuildClearance.COPIED_BY_HAND;
+    return RebuildClearance.NOT_SAVED;
   }
 
   private void remember(KeyChange change, Decision decision) {

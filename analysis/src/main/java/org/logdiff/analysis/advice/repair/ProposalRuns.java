@@ -93,29 +93,4 @@ public record ProposalRuns(List<Integer> nodeIds, Map<String, NavigableMap<Long,
   private static long lowest(List<Long> offsets) {
     return offsets.stream().filter(each -> each >= 0).min(Long::compare).orElse(0L);
   }
-
-  /** The node ids, and then the runs. */
-  List<String> words() {
-    List<String> words = new ArrayList<>(nodeIds.stream().map(Object::toString).toList());
-    runs.forEach((pattern, own) ->
-        own.forEach((offset, choice) -> words.add(pattern + "_" + offset + "_" + choice)));
-    return words;
-  }
-
-  /** The inverse of {@link #words}. */
-  static ProposalRuns parse(List<String> words) {
-    ProposalRuns parsed = new ProposalRuns(new ArrayList<>(), new TreeMap<>());
-    for (String word : words) {
-      String[] parts = word.split("_", -1);
-      if (parts.length == 1) {
-        parsed.nodeIds.add(Integer.valueOf(word));
-      } else {
-        parsed
-            .runs
-            .computeIfAbsent(parts[0], any -> new TreeMap<>())
-            .put(Long.valueOf(parts[1]), Integer.valueOf(parts[2]));
-      }
-    }
-    return parsed;
-  }
 }

@@ -12,9 +12,7 @@ public enum RebuildClearance {
   /** The operator moves the directory away, and keeps it. */
   DIRECTORY_IS_KEPT,
   /** The replica differs from the others only in keys whose values are saved. */
-  KEYS_ARE_SAVED,
-  /** The script has no logdiff to fetch with, and the operator has confirmed a backup. */
-  COPIED_BY_HAND;
+  KEYS_ARE_SAVED;
 
   public boolean isRefused() {
     return this == SOURCE_IS_DAMAGED;

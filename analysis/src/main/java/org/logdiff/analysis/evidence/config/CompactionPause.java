@@ -10,7 +10,7 @@ import java.util.Optional;
  * the cluster itself remembers how to end the pause, also without a metadata log.
  *
  * <p>Both lags are set, since the minimum may not exceed the maximum, wherever that is set
- * (LogConfig.validateValues, Kafka 3.9.1). The plan's script calculates the same in settings.sh.
+ * (LogConfig.validateValues, Kafka 3.9.1).
  */
 public final class CompactionPause {
   public static final String MIN_LAG = "min.compaction.lag.ms";

@@ -81,10 +81,10 @@ final class LeftOutKeys {
     new TreeMap<>(byReason)
         .forEach((why, keys) ->
             omissions.add(
-                "%s of %s, since %s. See the plan in the comments of this script."
+                "%s of %s, since %s. The script lists them, and --plan says what to do."
                     .formatted(Figures.count(keys.size(), "key"), partition.partition(), why)));
     if (partition.hasUnlistedFindings()) {
-      omissions.add(PlanScript.unlisted(partition));
+      omissions.add(Scripted.unlisted(partition));
     }
     return omissions;
   }
@@ -97,6 +97,6 @@ final class LeftOutKeys {
   List<String> lines() {
     return LazyList.map(
         LazyList.concat(List.copyOf(byReason.values())),
-        key -> "  " + partition.partition() + " " + KeyArgument.of(key));
+        key -> partition.partition() + " " + KeyArgument.of(key));
   }
 }

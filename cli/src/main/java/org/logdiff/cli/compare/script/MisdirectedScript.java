@@ -1,6 +1,5 @@
 package org.logdiff.cli.compare.script;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -8,15 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
-import org.logdiff.analysis.advice.plan.NeededFact;
+import org.logdiff.analysis.advice.repair.Ruling;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.command.key.TopicFacts;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.output.json.ToolJson;
-import org.logdiff.cli.step.Messages;
-import org.logdiff.cli.writer.Row;
+import org.logdiff.cli.row.Messages;
+import org.logdiff.cli.row.Row;
 import org.logdiff.format.TopicPartition;
 
 /** The remedy script for the values that misdirected tombstones have left behind. */
@@ -37,57 +37,51 @@ public final class MisdirectedScript {
     this.reasons = reasons;
   }
 
-  public ScriptedKeys render(List<KeyAnswer> answers, Appendable out) throws IOException {
+  public Script of(List<KeyAnswer> answers) {
     answers.forEach(this::add);
     List<String> omissions = new ArrayList<>();
     leftOut.forEach((why, count) -> omissions.add(Figures.count(count, "value") + " of " + why));
-    ScriptText script = new ScriptText(out);
-    script.comment(
-        "Deletes values that misdirected tombstones may have left behind, if their owner confirms them. Made by %s %s."
-            .formatted(tool.name(), tool.version()));
-    script.comment(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
-    script.comment(
-        "The first run only writes the list FILE.candidates. The owner of the application changes keep to delete there, for each value that should be gone. The next run deletes only those values.");
-    script.comment(
-        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later, the cluster and the topics are those that were searched, all replicas are in the ISR, no listed key was written since to any partition, and the replicas are backed up. Then it reads back, and reports any write that came between. If logdiff is on the PATH, the script makes that backup itself. It can be run again. Its status is 0 only if it has left out nothing.");
-    for (String omission : omissions) {
-      script.comment("Left out: " + omission);
-    }
-    if (rows.isEmpty()) {
-      RemedyScript.withoutKeys(omissions, script);
-      return counts;
-    }
-    FixedPart.MISDIRECTED.describe(script);
-    script.beginCode();
-    script.lastComparison(Optional.empty());
-    List<String> topicIds = new ArrayList<>();
-    List<String> rights = new ArrayList<>();
-    List<String> searched = new ArrayList<>();
+    Map<String, String> topicIds = new LinkedHashMap<>();
+    Map<org.apache.kafka.common.TopicPartition, Long> searched = new LinkedHashMap<>();
     for (TopicFacts topic : topics.values()) {
-      topicIds.add(script.topicRow(topic.name(), topic.topicId().orElse(null)));
-      rights.addAll(List.of("Read " + topic.name(), "Write " + topic.name()));
+      topicIds.put(topic.name(), topic.topicId().orElse(RepairPlan.UNKNOWN));
       topic
           .partitions()
           .forEach(each ->
-              searched.add(
-                  topic.name() + " " + each.partition().partition() + " " + each.endOffset()));
+              searched.put(PlanFields.partition(each.partition().toString()), each.endOffset()));
     }
-    script.identity(
-        topics.values().stream().flatMap(topic -> topic.clusterId().stream()).findFirst(),
-        topicIds,
-        List.of());
-    script.table("rights", rights);
-    script.table(
-        "needed_facts", NeededFact.TO_DELETE_CANDIDATES.stream().map(NeededFact::name).toList());
-    script.table("searched_partitions", searched);
-    script.comment(
-        "The candidates, each with its topic, its partition, the offset of the value, and the headers that name its schema.");
-    script.table("keys", rows);
-    script.comment("The same keys as their misdirected tombstones have them. These are only read.");
-    script.table("other_serializations", otherSerializations);
-    script.omissions(omissions);
-    script.end(FixedPart.MISDIRECTED);
-    return counts;
+    String clusterId =
+        topics.values().stream()
+            .flatMap(topic -> topic.clusterId().stream())
+            .findFirst()
+            .orElse(RepairPlan.UNKNOWN);
+    return new Script(
+        comments(omissions),
+        RemedyScript.withoutSteps(
+            RepairPlan.Kind.MISDIRECTED,
+            new RepairPlan.Origin(
+                UUID.randomUUID().toString(), "", clusterId, topicIds, List.of(), List.of(), ""),
+            new RepairPlan.Deletions(Ruling.Ground.CANDIDATES, List.of(), searched),
+            omissions),
+        Map.of(Listing.KEYS, rows, Listing.OTHER_SERIALIZATIONS, List.copyOf(otherSerializations)),
+        counts);
+  }
+
+  private List<String> comments(List<String> omissions) {
+    List<String> lines =
+        new ArrayList<>(
+            ScriptText.wrapped(
+                "Deletes values that misdirected tombstones may have left behind, if their owner confirms them. Made by %s %s."
+                    .formatted(tool.name(), tool.version())));
+    lines.addAll(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
+    lines.addAll(
+        ScriptText.wrapped(
+            "The first run only writes the list FILE.candidates. The owner of the application changes keep to delete there, for each value that should be gone. The next run deletes only those values."));
+    lines.addAll(
+        ScriptText.wrapped(
+            "Stop the producers of the listed keys first: Kafka has no conditional write. The program logdiff-repair writes nothing unless the cluster and the topics are those that were searched, all replicas are in the ISR, no listed key was written since to any partition, and it has backed up the replicas. Then it reads back, and reports any write that came between. It can be run again. Its status is 0 only if it has left out nothing."));
+    omissions.forEach(each -> lines.addAll(ScriptText.wrapped("Left out: " + each)));
+    return lines;
   }
 
   private void add(KeyAnswer answer) {

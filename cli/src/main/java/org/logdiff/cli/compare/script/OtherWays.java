@@ -17,9 +17,9 @@ import org.logdiff.analysis.evidence.words.Words;
 final class OtherWays {
   private OtherWays() {}
 
-  /** Lines for people. */
+  /** A line for each partition. */
   static List<String> of(Plan plan) {
-    List<String> lines = new ArrayList<>(List.of("Without reassignments, these ways are left:"));
+    List<String> lines = new ArrayList<>();
     Map<String, Long> rebuilds =
         count(plan.actionsAndAlternatives(), ClusterAction.REBUILD_BY_REASSIGNMENT);
     Map<String, Long> tombstones =
@@ -31,10 +31,7 @@ final class OtherWays {
             ClusterAction.MOVE_LEADERSHIP,
             ClusterAction.REBUILD_BY_REASSIGNMENT)
         .map(target ->
-            "  "
-                + target.partition()
-                + ": "
-                + way(target, rebuilds.containsKey(target.partition())))
+            target.partition() + ": " + way(target, rebuilds.containsKey(target.partition())))
         .distinct()
         .forEach(lines::add);
     return lines;

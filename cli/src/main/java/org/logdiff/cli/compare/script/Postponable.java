@@ -14,7 +14,7 @@ import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 
-/** What postponed.sh needs to know of a plan, to leave some partitions for a later round. */
+/** What logdiff-repair needs to know of a plan, to leave some partitions for a later round. */
 record Postponable(Plan plan) {
   /** The partitions that the plan does not finish, because it ends with a question. */
   Set<Assessment> waitingForAnswer() {
@@ -55,7 +55,7 @@ record Postponable(Plan plan) {
   private Set<Assessment> partitions(Predicate<Action> which) {
     return plan.actions().stream()
         .filter(which)
-        .flatMap(action -> PlanScript.targetsOfTopics(action).stream())
+        .flatMap(action -> Scripted.targetsOfTopics(action).stream())
         .map(Target::assessment)
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }

@@ -1,14 +1,11 @@
 package org.logdiff.cli.compare.script;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Result;
-import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.bulk.LazyList;
@@ -16,34 +13,17 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
-import org.logdiff.cli.console.GivenInputs;
-import org.logdiff.cli.output.json.RunJson;
-import org.logdiff.cli.output.json.ToolJson;
 
-/** A script that writes lost tombstones again, with the whole plan in its comments. */
+/**
+ * A script that writes lost tombstones again, with the titles of the whole plan in its comments.
+ */
 public final class RemedyScript {
-  private final ToolJson tool;
-  private final RunJson run;
-  private final Optional<Path> stateFile;
-  private GivenInputs inputs = GivenInputs.UNKNOWN;
+  private static final String CONDITIONS =
+      "Stop the producers of the listed keys first: Kafka has no conditional write. The program logdiff-repair writes nothing unless the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. It first backs up the replicas, checks the keys against that backup, saves their values and shows the change. Afterwards it reads back, writes a producer's record again if that came between, and compares the replicas. It can be run again. Its status is 0 only if it has left out nothing.";
 
-  /**
-   * @param stateFile of the comparison, which the script's own comparison then updates
-   */
-  public RemedyScript(ToolJson tool, RunJson run, Optional<Path> stateFile) {
-    this.stateFile = stateFile;
-    this.tool = tool;
-    this.run = run;
-  }
+  private RemedyScript() {}
 
-  /** Has the script's comparisons repeat the statements of a run. */
-  public RemedyScript with(GivenInputs given) {
-    inputs = given;
-    return this;
-  }
-
-  /** Writes it. */
-  public ScriptedKeys render(Result<ComparisonReport> result, Appendable out) throws IOException {
+  public static Script of(Result<ComparisonReport> result, ScriptOrigin origin) {
     ComparisonReport report = result.report();
     List<Assessment> partitions = new ArrayList<>();
     Tombstones tombstones = new Tombstones();
@@ -67,80 +47,57 @@ public final class RemedyScript {
     omissions.addAll(tombstones.omissions());
     counts.add(tombstones.counts());
 
-    ScriptText script = new ScriptText(out, inputs);
-    script.comment(
-        "Writes lost tombstones again. Made by %s %s at %s."
-            .formatted(tool.name(), tool.version(), run.finishedAt()));
-    script.comment(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
-    script.comment(
-        "Stop the producers of the listed keys first: Kafka has no conditional write. The script writes nothing unless Kafka's tools are 3.2 or later, the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. Then it reads back, and writes a producer's record again if that came between. With logdiff, it first backs up the replicas, checks the keys against that backup, saves their values and shows the change. It compares the replicas afterwards if logdiff is on the PATH. It can be run again. Its status is 0 only if it has left out nothing.");
-    if (!tombstones.rows().isEmpty()) {
-      FixedPart.REMEDY.describe(script);
-    }
+    List<String> comments =
+        new ArrayList<>(
+            ScriptText.wrapped(
+                "Writes lost tombstones again, by the comparison that " + origin.inWords() + "."));
+    comments.addAll(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
+    comments.addAll(ScriptText.wrapped(CONDITIONS));
     for (NotExamined note : report.notExamined()) {
       if (note.isRemark()) {
-        script.comment(note.what() + ": " + note.why());
+        comments.addAll(ScriptText.wrapped(note.what() + ": " + note.why()));
       }
     }
-    plan(result.plan(), script);
-    script.line("#");
-    for (String omission : omissions) {
-      script.comment("Left out: " + omission);
-    }
-    if (!keysLeftOut.stream().allMatch(List::isEmpty)) {
-      script.comment("These are the keys that are left out, as logdiff key takes them:");
-      script.comment(LazyList.concat(keysLeftOut));
-    }
-    if (tombstones.rows().isEmpty()) {
-      tombstones.comment(script);
-      withoutKeys(omissions, script);
-      return counts;
-    }
-    script.beginCode();
-    script.lastComparison(stateFile);
-    script.identity(partitions, tombstones.partitions(), List.of());
-    Rights rights = new Rights();
-    tombstones.partitions().forEach(rights::toWriteTombstones);
-    script.table("rights", rights.rows());
-    tombstones.comment(script);
-    script.table("keys", tombstones.rows());
-    script.omissions(omissions);
-    script.end(FixedPart.REMEDY);
-    return counts;
+    comments.addAll(titles(result.plan()));
+    omissions.forEach(each -> comments.addAll(ScriptText.wrapped("Left out: " + each)));
+    return new Script(
+        comments,
+        withoutSteps(
+            RepairPlan.Kind.REMEDY,
+            origin.of(partitions, tombstones.partitions()),
+            Scripted.deletions(tombstones.partitions()),
+            omissions),
+        Map.of(
+            Listing.KEYS,
+            tombstones.rows(),
+            Listing.KNOWN_FINDINGS,
+            Scripted.knownFindings(tombstones.partitions()),
+            Listing.LEFT_OUT_KEYS,
+            LazyList.concat(keysLeftOut)),
+        counts);
   }
 
-  static void withoutKeys(List<String> omissions, ScriptText script) throws IOException {
-    script.line("# shellcheck disable=SC2016,SC1112");
-    for (String omission : omissions) {
-      script.line("printf '%s\\n' " + script.word("Left out: " + omission) + " >&2");
-    }
-    script.line(
-        omissions.isEmpty()
-            ? "echo 'There are no deletions to be written again.'\nexit 0"
-            : "echo 'Nothing was written.' >&2\nexit 1");
+  static RepairPlan withoutSteps(
+      RepairPlan.Kind kind,
+      RepairPlan.Origin origin,
+      RepairPlan.Deletions deletions,
+      List<String> omissions) {
+    return new RepairPlan(
+        kind, origin, List.of(), Map.of(), Map.of(), Map.of(), null, deletions, List.of(),
+        omissions);
   }
 
-  private static void plan(Plan plan, ScriptText script) throws IOException {
-    if (plan.steps().isEmpty()) {
-      return;
+  private static List<String> titles(Plan plan) {
+    List<String> lines = new ArrayList<>(List.of(""));
+    if (!plan.steps().isEmpty()) {
+      lines.add(
+          "The whole plan has these steps. --plan prints them, and --plan-script carries them out.");
     }
-    script.line("#");
-    script.comment(
-        "The whole plan follows. This script does nothing else of it; that of --plan-script does.");
-    int number = 0;
-    for (Plan.Step step : plan.steps()) {
-      for (Action action : step.inOrder()) {
-        advice(++number + ". ", PlanWords.of(action), script);
-      }
-      for (Action action : step.alternatives()) {
-        advice("Instead: ", PlanWords.of(action), script);
+    for (int i = 0; i < plan.steps().size(); i++) {
+      for (Action action : plan.steps().get(i).inOrder()) {
+        lines.addAll(ScriptText.numbered(Integer.toString(i + 1), PlanWords.of(action).title()));
       }
     }
-  }
-
-  private static void advice(String lead, Advice advice, ScriptText script) throws IOException {
-    script.line("#");
-    script.comment(lead + advice.title());
-    script.comment(script.lines(advice));
+    return lines;
   }
 }

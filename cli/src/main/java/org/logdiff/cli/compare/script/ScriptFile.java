@@ -1,18 +1,17 @@
 package org.logdiff.cli.compare.script;
 
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.option.FormOptions;
 
 /** Writes a script that only its owner may read, and says on the screen which keys it lacks. */
 public final class ScriptFile {
-  /** Writes the text of a script. */
-  @FunctionalInterface
-  public interface Rendering {
-    ScriptedKeys to(Appendable out) throws IOException;
-  }
+  /** Ends the name of the file with a script's long lists. */
+  public static final String LISTS_ENDING = ".keys";
 
   private ScriptFile() {}
 
@@ -20,14 +19,30 @@ public final class ScriptFile {
    * @param file as the option names it; null if no script is wanted
    * @return false if it could not be written; this has then been complained about
    */
-  public static boolean write(String option, String file, Console console, Rendering script) {
-    List<String> warnings = new ArrayList<>();
+  public static boolean write(String option, String file, Console console, Supplier<Script> made) {
+    if (file == null) {
+      return true;
+    }
+    Script script = made.get();
+    boolean isApart = script.hasLongLists() && isOrdinary(file);
+    Optional<String> listsFile =
+        Optional.of(file)
+            .filter(any -> isApart)
+            .map(name -> Path.of(name).getFileName() + LISTS_ENDING);
     boolean isWritten =
-        FormOptions.writeTo(
-            file, true, console, out -> script.to(out).warning().ifPresent(warnings::add));
+        !isApart
+            || FormOptions.writeTo(file + LISTS_ENDING, true, console, script::writeListsApart);
+    isWritten &= FormOptions.writeTo(file, true, console, out -> script.writeTo(out, listsFile));
     if (isWritten) {
-      warnings.forEach(warning -> console.complain(option + ": " + warning));
+      script.counts().warning().ifPresent(warning -> console.complain(option + ": " + warning));
     }
     return isWritten;
+  }
+
+  /** A pipe has no place beside it, and a name with a line break cannot stand in the script. */
+  private static boolean isOrdinary(String file) {
+    return !file.equals("-")
+        && file.lines().count() == 1
+        && (OutputFile.at(file).isStored() || Files.notExists(Path.of(file)));
   }
 }

@@ -1,6 +1,5 @@
 package org.logdiff.cli.compare.script;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,9 +10,9 @@ import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.key.WellFormedText;
-import org.logdiff.cli.writer.Escaped;
-import org.logdiff.cli.writer.Message;
-import org.logdiff.cli.writer.Row;
+import org.logdiff.cli.row.Escaped;
+import org.logdiff.cli.row.Message;
+import org.logdiff.cli.row.Row;
 import org.logdiff.format.Bytes;
 
 /** The keys that a script deletes, and those that it cannot. */
@@ -44,7 +43,7 @@ final class Tombstones {
       counts.leaveOut(keys.size(), "the slim copies have only hashes of the keys");
       return;
     }
-    if (!ScriptText.isOfTopic(partition)) {
+    if (!Scripted.isOfTopic(partition)) {
       omissions.add(name + ", since no topic of Kafka can have that name.");
       counts.leaveOut(keys.size(), "no topic of Kafka can have the name of their directory");
       return;
@@ -90,7 +89,7 @@ final class Tombstones {
     return partitions;
   }
 
-  /** As write_tombstones of tombstones.sh takes them. */
+  /** As the writer reads them. */
   List<String> rows() {
     return LazyList.concat(rows);
   }
@@ -101,12 +100,5 @@ final class Tombstones {
 
   ScriptedKeys counts() {
     return counts;
-  }
-
-  void comment(ScriptText script) throws IOException {
-    if (!rows.isEmpty()) {
-      script.comment(
-          "The keys to delete, each with its topic, its partition, and the offset up to which the replicas were compared. In a key, \\xNN stands for a byte. Take out the line of a key that is to stay.");
-    }
   }
 }

@@ -1,2 +1,2 @@
-/** Files that carry out a plan: the two shell scripts, and the list of disputed keys. */
+/** The scripts: a plan as named fields, below a few lines that start logdiff-repair. */
 package org.logdiff.cli.compare.script;

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
 import org.logdiff.cli.output.decode.ConnectJson;
 import org.logdiff.cli.output.decode.ReadableKeys;
-import org.logdiff.cli.writer.Escaped;
+import org.logdiff.cli.row.Escaped;
 import org.logdiff.format.Bytes;
 
 /** Puts users' text into the cells of a CSV file so that a spreadsheet keeps it as it is. */

@@ -1,0 +1,63 @@
+package org.logdiff.analysis.advice.repair;
+
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.FaultyPart;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Verdict;
+
+/**
+ * Whether a backup still shows why a plan rebuilds a replica. The plan can be days old, and
+ * somebody else can have carried it out.
+ */
+public enum RebuildNeed {
+  SHOWN,
+  /** The backup would show the plan's faults, and has none of them. */
+  GONE,
+  /** The backup shows no fault, but it could not show those of the plan. */
+  UNSEEN;
+
+  /** The findings for which a replica may be rebuilt. */
+  public static Stream<Finding> faults(Assessment partition) {
+    return partition.findings().stream()
+        .filter(each ->
+            KindMeaning.of(each) != KindMeaning.NONE
+                || KindTable.of(each).verdict() != Verdict.CONSISTENT);
+  }
+
+  /**
+   * A fetch gets the batches that a broker serves. It does not show the indexes, the snapshots and
+   * the checkpoints, nor damage that the broker skips.
+   */
+  public static boolean showsInFetch(Assessment planned) {
+    return faults(planned).findAny().isPresent()
+        && faults(planned)
+            .allMatch(each ->
+                KindTable.faultyPartOf(each) == FaultyPart.OTHER
+                    && (KindMeaning.of(each).isLack()
+                        || KindMeaning.of(each) == KindMeaning.CONTRADICTION));
+  }
+
+  /**
+   * @param backup a comparison of copies that include the rebuilt replica and one of its sources
+   * @param showsInFetch as {@link #showsInFetch} says of the plan's comparison
+   */
+  public static RebuildNeed of(
+      Rebuild rebuild, Assessment backup, Verdict verdict, boolean showsInFetch) {
+    Set<Integer> correct =
+        backup.correct().stream()
+            .map(each -> each.broker().nodeId())
+            .filter(Objects::nonNull)
+            .collect(Collectors.toSet());
+    boolean differs = faults(backup).findAny().isPresent() || !backup.disputes().keys().isEmpty();
+    if (differs && !rebuild.showsChange(correct)) {
+      return SHOWN;
+    }
+    return showsInFetch && verdict != Verdict.UNDETERMINED ? GONE : UNSEEN;
+  }
+}

@@ -1,0 +1,31 @@
+package org.logdiff.repair.cluster;
+
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.logdiff.analysis.evidence.config.CompactionPause;
+
+/**
+ * A topic as a broker has described it.
+ *
+ * @param settings with the brokers' defaults; empty if this client may not read them
+ * @param ownSettings those that are set for the topic itself
+ * @param allowed what this client may do with it
+ */
+public record TopicState(
+    String id,
+    Map<TopicPartition, PartitionState> partitions,
+    Map<String, String> settings,
+    Map<String, String> ownSettings,
+    Set<AclOperation> allowed) {
+
+  public int minInSyncReplicas() {
+    return Integer.parseInt(settings.getOrDefault("min.insync.replicas", "1"));
+  }
+
+  public boolean isPaused() {
+    return CompactionPause.isPause(
+        CompactionPause.MIN_LAG, settings.getOrDefault(CompactionPause.MIN_LAG, "0"));
+  }
+}

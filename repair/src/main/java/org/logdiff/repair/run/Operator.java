@@ -1,0 +1,147 @@
+package org.logdiff.repair.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.logdiff.cli.console.Console;
+
+/** The person at the terminal, or the pipe that answers for one. */
+public final class Operator {
+  private static final String YES = "yes";
+  private static final String APPROVE = "approve";
+
+  private final Console console;
+  private final BufferedReader typed;
+  private final RepairLog log;
+  private final boolean acts;
+
+  /** A dry run repeats at its end why steps would stop. */
+  private final Set<String> refusals = new LinkedHashSet<>();
+
+  private Optional<String> step = Optional.empty();
+  private int omissions;
+
+  /**
+   * @param acts false for a dry run, which asks nothing
+   */
+  public Operator(Console console, RepairLog log, boolean acts) {
+    this.console = console;
+    this.log = log;
+    this.acts = acts;
+    typed = new BufferedReader(new InputStreamReader(console.in(), UTF_8));
+  }
+
+  public boolean isAttended() {
+    return console.inIsTerminal();
+  }
+
+  public void say(String line) {
+    console.out().println(console.printable().text(line));
+    console.out().flush();
+  }
+
+  /** The same on standard error. */
+  public void warn(String line) {
+    console.advise(line);
+  }
+
+  /** Shows a step's text for people. */
+  public void show(String text) {
+    text.lines().forEach(line -> say("  " + line));
+  }
+
+  public void begin(String number, String title) {
+    step = Optional.of(number);
+    say("");
+    say("Step " + number + ": " + title);
+    log.add("step", number + ". " + title);
+  }
+
+  public void endSteps() {
+    step = Optional.empty();
+  }
+
+  /** The answer is empty if the input has ended. */
+  public String ask(String question, String prompt) throws IOException {
+    if (!question.isEmpty()) {
+      say(question);
+    }
+    say(prompt);
+    String answer = Objects.requireNonNullElse(typed.readLine(), "").strip();
+    log.add("answer", "\"%s\" to: %s".formatted(answer, (question + " " + prompt).strip()));
+    return answer;
+  }
+
+  /** Whether the answer is yes. A dry run assumes that. */
+  public boolean agrees(String question, String prompt) throws IOException {
+    if (!acts) {
+      say("It would ask: " + question);
+    }
+    return !acts || ask(question, prompt).equals(YES);
+  }
+
+  /** For what the program cannot check. */
+  public void confirm(String question) throws IOException {
+    if (!agrees(question, "Type yes to go on:")) {
+      throw new Stop("this was not confirmed.");
+    }
+  }
+
+  /** A yes that was there before the question may be meant for another one, and does not count. */
+  public boolean approves(String what) throws IOException {
+    boolean isEarly = typed.ready();
+    String answer = ask("", "Type yes to approve " + what + ":");
+    if (isEarly && answer.equals(YES)) {
+      say(
+          "This yes came before the question, so it may be meant for another one. In a pipe, give the word approve.");
+    }
+    return answer.equals(APPROVE) || (!isEarly && answer.equals(YES));
+  }
+
+  /** For what the program cannot do: it goes on, and ends with status 1. */
+  public void leaveOut(String what) {
+    warn("Left out: " + what);
+    log.add("left out", what);
+    noteRefusal("it leaves out " + what, List.of());
+    noteOmission();
+  }
+
+  /** Makes the run end with status 1. */
+  public void noteOmission() {
+    omissions++;
+  }
+
+  /** How often something was left out so far. */
+  public int omissions() {
+    return omissions;
+  }
+
+  public void report(Stop stop) {
+    stop.reasons().forEach(this::warn);
+    boolean isForecast = !acts && step.isPresent();
+    warn(
+        (isForecast ? "As the cluster is now, it would stop here: " : "Stopped: ")
+            + stop.getMessage());
+    log.add("stop", stop.getMessage());
+    noteRefusal(stop.getMessage(), stop.reasons());
+    noteOmission();
+  }
+
+  private void noteRefusal(String message, List<String> reasons) {
+    if (!acts && step.isPresent()) {
+      refusals.add("  Step " + step.get() + ": " + message);
+      reasons.forEach(reason -> refusals.add("    " + reason));
+    }
+  }
+
+  public void repeatRefusals() {
+    refusals.forEach(this::say);
+  }
+}

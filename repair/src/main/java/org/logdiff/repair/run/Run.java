@@ -1,0 +1,192 @@
+package org.logdiff.repair.run;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.logdiff.analysis.evidence.words.PosixShell;
+import org.logdiff.cli.compare.script.RepairPlan;
+import org.logdiff.cli.console.Console;
+import org.logdiff.cli.file.OutputFile;
+import org.logdiff.live.file.DurableFiles;
+import org.logdiff.repair.cluster.Cluster;
+import org.logdiff.repair.writer.KeyWriter;
+
+/** What the steps of one run of a script share. */
+public final class Run implements Closeable {
+  public final PlanFile file;
+  public final RepairPlan plan;
+  public final Arguments arguments;
+  public final Variables variables;
+  public final Console console;
+  public final Outside outside;
+  public final RepairLog log = new RepairLog();
+  public final Operator operator;
+  public final Waits waits;
+  public final Picture picture = new Picture(this);
+  public final Changes changes = new Changes(this);
+
+  private Cluster cluster;
+  private State state;
+  private PlanNotes notes;
+  private volatile StateLock lock;
+
+  public Run(
+      PlanFile file, Arguments arguments, Variables variables, Console console, Outside outside)
+      throws IOException {
+    this.file = file;
+    this.arguments = arguments;
+    this.variables = variables;
+    this.console = console;
+    this.outside = outside;
+    plan = file.plan();
+    operator = new Operator(console, log, arguments.acts());
+    waits = new Waits(operator, outside, variables.longWait());
+    use(new State(Files.createDirectory(work("no-state"))));
+    picture.expectOnly(plan.origin().topicIds());
+  }
+
+  private void use(State opened) {
+    state = opened;
+    notes = new PlanNotes(state, plan.origin().planId(), acts());
+  }
+
+  /** False for a dry run. */
+  public boolean acts() {
+    return arguments.acts();
+  }
+
+  /** Checks that this is the cluster whose replicas were compared. */
+  public void connect() {
+    cluster = outside.connect(address().settings(console), variables.readTimeout());
+    String planned = plan.origin().clusterId();
+    if (!planned.equals(RepairPlan.UNKNOWN) && !planned.equals(cluster.id())) {
+      throw new Stop(
+          "%s is of cluster %s, but the replicas were of cluster %s."
+              .formatted(address().server(), cluster.id(), planned));
+    }
+    log.add("cluster", cluster.id() + " at " + address().server());
+  }
+
+  /** Takes over what earlier runs on this cluster have left. */
+  public void openState() throws IOException {
+    Path kept = variables.stateDirectory(cluster.id());
+    if (acts()) {
+      StateLock taken = StateLock.ofThisProcess(kept, hostName());
+      try {
+        DurableFiles.createDirectories(kept);
+        taken.take();
+      } catch (IOException e) {
+        throw new Stop(
+            "%s cannot be written (%s). Set STATE_DIR to a directory that can."
+                .formatted(kept, OutputFile.reason(e)));
+      }
+      lock = taken;
+    }
+    State opened = acts() ? new State(kept) : State.copyOf(kept, work("state"));
+    opened.takeOver(cluster.id(), kept);
+    use(opened);
+    if (acts()) {
+      log.writeTo(kept.resolve("repair.log"));
+    }
+    state.rebuild.lines().forEach(line -> picture.expect(line.topic(), line.field(2)));
+    picture.include(state.topics.topics());
+  }
+
+  public String hostName() {
+    return variables.get("HOSTNAME").orElse("host");
+  }
+
+  /** Notes the partitions of this plan, before its first change. */
+  public void rememberRepair() throws IOException {
+    state.topics.remember(
+        1,
+        plan.origin().topicIds().keySet().stream()
+            .map(topic -> Notes.Line.of(topic, picture.topics().get(topic).id()))
+            .toList());
+    state.repairing.remember(2, plan.rounds().repaired().stream().map(Notes.Line::of).toList());
+    Map<TopicPartition, List<Integer>> lists = new LinkedHashMap<>();
+    for (TopicPartition partition : state.repairing.partitions()) {
+      picture
+          .find(partition)
+          .filter(now -> !now.isBeingReassigned())
+          .ifPresent(now -> lists.put(partition, now.replicas()));
+    }
+    state.replicas.rememberLists(lists);
+  }
+
+  /** What the plan has noted holds only for the file that its own run has saved. */
+  public void forgetPlan() {
+    notes = new PlanNotes(state, "none", acts());
+  }
+
+  public Address address() {
+    return arguments.address().orElseThrow();
+  }
+
+  public Cluster cluster() {
+    return cluster;
+  }
+
+  public State state() {
+    return state;
+  }
+
+  public PlanNotes notes() {
+    return notes;
+  }
+
+  public boolean hasLock() {
+    return lock != null;
+  }
+
+  /** A file that is removed when the run ends. */
+  public Path work(String name) {
+    return file.work().resolve(name);
+  }
+
+  public Path backupDirectory() {
+    return variables
+        .get("BACKUP_DIR")
+        .map(directory -> Path.of(directory).toAbsolutePath().normalize())
+        .orElse(file.path().getParent());
+  }
+
+  /** The writer, with the journal in which it notes its records. */
+  public KeyWriter writer(Path journal) {
+    return new KeyWriter(
+        cluster.leaders(),
+        journal,
+        variables.readTimeout(),
+        variables.longWait(),
+        operator::say,
+        change -> log.add("change", change));
+  }
+
+  /** This script's command for the same cluster, with other options. */
+  public String command(List<String> options) {
+    return Stream.of(List.of("bash", file.name(), "--execute"), options, address().operands())
+        .flatMap(List::stream)
+        .map(PosixShell::word)
+        .collect(Collectors.joining(" "));
+  }
+
+  public void releaseLock() throws IOException {
+    if (lock != null) {
+      lock.release();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+}

@@ -1,0 +1,277 @@
+package org.logdiff.repair.step;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.cli.compare.script.RepairPlan;
+import org.logdiff.cli.compare.script.Step;
+import org.logdiff.repair.gate.KeyGate;
+import org.logdiff.repair.gate.Passage;
+import org.logdiff.repair.gate.SavedSummary;
+import org.logdiff.repair.run.Lists;
+import org.logdiff.repair.run.Run;
+import org.logdiff.repair.run.Stop;
+import org.logdiff.repair.writer.KeyWriter;
+
+/** Writes the keys that the gate has released, and verifies them on all replicas. */
+record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
+  private static final String ARE_READERS_STOPPED =
+      "Are they stopped, and will they start again only with empty state directories? A table without a changelog (topology.optimization) must be restored while a replica leads that did not have the deleted keys.";
+
+  /** A follower learns the high watermark with its next fetch. */
+  private static final long FOLLOWER_LAG_MS = 1_000;
+
+  /** After the rebuilds, which can take hours, so the gate looks again. */
+  void finish() throws IOException {
+    gate.beginStep();
+    if (gate.hasRowsToWrite()) {
+      if (!values.areSaved()) {
+        throw new Stop(
+            values.file().orElseThrow().path()
+                + " is gone or has changed, so no key is written. Run this again.");
+      }
+      gate.ask();
+    } else if (!run.acts() && gate.passage().filter(each -> !each.routes().isEmpty()).isEmpty()) {
+      run.operator.say("It would write keys only where no replica has all that was decided.");
+      return;
+    }
+    write(ARE_READERS_STOPPED);
+  }
+
+  /** Empty if there was no key to write. */
+  private Optional<KeyWriter.Outcome> write(String aboutReaders) throws IOException {
+    gate.approve();
+    if (!gate.hasRowsToWrite()) {
+      run.operator.say("There is no key to write.");
+      return Optional.empty();
+    }
+    Passage passage = gate.passage().orElseThrow();
+    confirmReaders(run, passage.readers(), aboutReaders);
+    run.picture.checkAllInSync(passage.written());
+    pause.check();
+    run.state().rememberJournal(gate.journal());
+    KeyWriter.Outcome outcome =
+        writeRows(run, gate.journal(), passage.rows(), values.file().orElseThrow().id());
+    if (run.acts()) {
+      run.operator.say("Fetching all replicas, to verify the keys.");
+      run.outside.sleep(FOLLOWER_LAG_MS);
+      if (!gate.verify(passage.written(), outcome.expiredOffsets())) {
+        throw new Stop(
+            "the keys are written, but the script could not show that every replica serves them. Run this again, or compare again for a new script.");
+      }
+    }
+    return Optional.of(outcome);
+  }
+
+  static KeyWriter.Outcome writeRows(Run run, Path journal, Path rows, String job)
+      throws IOException {
+    KeyWriter writer = run.writer(journal);
+    KeyWriter.Outcome outcome = run.acts() ? writer.write(rows, job) : writer.dryRun(rows, job);
+    if (run.acts() && outcome.openKeys() > 0) {
+      throw new Stop(
+          "the other keys are written, but those of an open transaction may still need their records. Run this again when that transaction has ended; logdiff txns shows it.");
+    }
+    return outcome;
+  }
+
+  static void confirmReaders(Run run, List<String> applications) throws IOException {
+    confirmReaders(run, applications, ARE_READERS_STOPPED);
+  }
+
+  private static void confirmReaders(Run run, List<String> applications, String question)
+      throws IOException {
+    if (!applications.isEmpty()) {
+      run.operator.confirm(
+          "These Kafka Streams applications read the keys: "
+              + String.join(", ", applications)
+              + ". "
+              + question);
+    }
+  }
+
+  /** A sample decides no key, so its partitions are not offered. */
+  void offer(Step step) throws IOException {
+    List<TopicPartition> offered =
+        Lists.except(step.partitions(), run.notes().notedPartitions(Gatekeeper.SAMPLED));
+    if (offered.isEmpty()) {
+      return;
+    }
+    run.operator.show(step.text());
+    if (!run.acts()) {
+      run.operator.say("It would ask whether to do that, and go on in either case.");
+      return;
+    }
+    if (!values.areSaved()) {
+      run.operator.say(
+          "These keys are not written. To write them later, compare the backup with --disputed-keys FILE --also-decided, and run: "
+              + run.command(List.of("--write-keys", "FILE")));
+      return;
+    }
+    if (offered.stream().mapToLong(values.read().summary()::keysOf).sum() == 0) {
+      run.operator.say("The replicas differed on no key, so there is none to write.");
+      return;
+    }
+    gate.select(offered, KeyGate.Writes.ALL);
+    gate.offer();
+    if (run.operator.agrees(
+        "", "Answer yes to write these keys, or anything else to go on without:")) {
+      gate.ask();
+      write("Have they restored their stores since the repair?");
+    } else {
+      run.operator.say(
+          "These keys are not written. To write them later: " + commandFor(Lists.topics(offered)));
+    }
+  }
+
+  /** The command that works on the saved file again. */
+  private String commandFor(List<String> onlyNames, String... options) {
+    List<String> words =
+        new ArrayList<>(List.of("--write-keys", values.file().orElseThrow().path().toString()));
+    onlyNames.forEach(name -> words.addAll(List.of("--only", name)));
+    words.addAll(List.of(options));
+    return run.command(words);
+  }
+
+  private String wayBack(String... options) {
+    return commandFor(run.arguments.onlyNames(), options);
+  }
+
+  /** For the end of a run that has decided keys. */
+  void showWayBack() throws IOException {
+    if ((run.notes().noted(Gatekeeper.ROUTE).isEmpty() && !gate.hasRowsToWrite())
+        || !values.areSaved()) {
+      return;
+    }
+    run.notes().noted(Questions.UNCHECKED).reversed().stream()
+        .findFirst()
+        .filter(line -> !line.field(0).equals("0"))
+        .ifPresent(line ->
+            run.operator.say(
+                "The answer none covered a sample: nobody checked " + line.text() + "."));
+    if (run.arguments.putBack().isEmpty() && !run.arguments.putsBackAll()) {
+      run.operator.say("To undo the change of all keys: " + wayBack("--put-back-all"));
+    }
+    run.operator.say(
+        "If a decision was wrong, run this again with a corrected table or list after --decisions. To put one value back: "
+            + wayBack("--put-back", "KEY"));
+  }
+
+  /** For --write-keys and --put-back, which do no step of the plan. */
+  void onlyWrite() throws IOException {
+    List<String> answers = run.arguments.answers();
+    selectSavedFile();
+    gate.ask(answers, run.arguments.putsBackAll());
+    Passage passage = gate.passage().orElseThrow();
+    if (run.arguments.putsBackAll() && passage.needsApproval() && answers.isEmpty()) {
+      run.operator.say(
+          "To put back only what fits a list of the keys that exist today, run this instead: "
+              + wayBack("--put-back-all", "--decisions", "TOPIC=FILE"));
+    }
+    if (!passage.undecided().isEmpty()) {
+      String again = wayBack("--decisions", "FILE");
+      run.operator.say("Then run: " + (run.acts() ? again : again.replace(" --execute", "")));
+      if (run.acts()) {
+        run.operator.leaveOut("the undecided keys.");
+      }
+    }
+    // The plan checks an answer with this dry run, also while a wrong replica must stay stopped.
+    if (!run.acts() && !answers.isEmpty()) {
+      if (!passage.refuted().isEmpty() && passage.undecided().isEmpty()) {
+        refuseRebuildByHand(passage.refuted());
+        return;
+      } else if (!run.picture.areAllInSync(gate.gated())) {
+        gate.approve();
+        run.operator.say(
+            "No key can be written until all replicas are in the ISR. Start no broker for that before the plan says so.");
+        sayNothingChanged();
+        return;
+      }
+    }
+    Optional<KeyWriter.Outcome> outcome =
+        write(
+            "Have they restored their stores since the repair, or are they stopped until they do?");
+    if (run.arguments.putBack().isPresent()
+        && outcome
+            .filter(each -> !each.hasSkipped() && each.expiredOffsets().isEmpty())
+            .isEmpty()) {
+      throw new Stop(
+          "the saved value is not put back, because the key has a newer record, or retention has passed it.");
+    }
+    sayNothingChanged();
+  }
+
+  private void sayNothingChanged() {
+    if (!run.acts()) {
+      run.operator.say("Nothing was changed. Add --execute to write the decided keys.");
+    }
+  }
+
+  private void refuseRebuildByHand(List<TopicPartition> refuted) {
+    run.operator.say(
+        "DO NOT REBUILD %s BY HAND: the answer shows that a replica which the plan copies is wrong."
+            .formatted(Lists.names(refuted)));
+    run.operator.say(
+        "This script rebuilds from a replica that is right, or else writes the keys. Run it instead of the remaining steps: "
+            + run.command(
+                run.arguments.answers().stream().map(answer -> "--decisions=" + answer).toList()));
+    run.operator.noteOmission();
+  }
+
+  /**
+   * Makes the partitions of a saved file those of the run. What the plan has proven holds only for
+   * the file that its own run has saved. A topic keeps the plan's id if the file has none.
+   */
+  private void selectSavedFile() throws IOException {
+    if (run.arguments.savedValues().isEmpty() && !values.areSaved()) {
+      throw new Stop(
+          "this script has no saved values here. Name their file with --write-keys FILE.");
+    }
+    Optional<ValuesFile> noted = values.file();
+    ValuesFile file =
+        ValuesFile.of(run.arguments.savedValues().orElseGet(() -> noted.orElseThrow().path()));
+    boolean isOwn = noted.filter(each -> each.checksum().equals(file.checksum())).isPresent();
+    if (!isOwn) {
+      run.forgetPlan();
+    }
+    values.use(file);
+    Map<String, String> plannedIds = run.plan.origin().topicIds();
+    Map<TopicPartition, SavedSummary.Part> parts;
+    try {
+      parts =
+          values
+              .read()
+              .summary()
+              .select(
+                  run.arguments.onlyNames(), plannedIds.keySet(), file.path(), run.operator::say);
+    } catch (BadInput e) {
+      throw new Stop("no key is written.", List.of(e.getMessage()));
+    }
+    Set<TopicPartition> planned = Set.copyOf(run.plan.gatedPartitions());
+    Map<TopicPartition, Gatekeeper.Known> known = new LinkedHashMap<>();
+    run.picture.expectOnly(Map.of());
+    parts.forEach((partition, part) -> {
+      Optional<RepairPlan.Keys> keys =
+          Optional.of(partition).filter(planned::contains).map(run.plan.keys()::get);
+      known.put(
+          partition,
+          isOwn && keys.isPresent()
+              ? Gatekeeper.Known.of(keys.get())
+              : new Gatekeeper.Known(
+                  part.endOffset(), List.of(), keys.map(RepairPlan.Keys::scopeWithoutProposals)));
+      run.picture.expect(
+          partition.topic(),
+          Objects.requireNonNullElse(
+              part.topicId(), plannedIds.getOrDefault(partition.topic(), RepairPlan.UNKNOWN)));
+    });
+    run.picture.checkTopics();
+    gate.select(known, KeyGate.Writes.ALL);
+  }
+}

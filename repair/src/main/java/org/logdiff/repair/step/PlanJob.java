@@ -1,0 +1,245 @@
+package org.logdiff.repair.step;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+import org.logdiff.cli.compare.script.Step;
+import org.logdiff.cli.compare.script.Task;
+import org.logdiff.repair.cluster.ClusterFailure;
+import org.logdiff.repair.run.Arguments;
+import org.logdiff.repair.run.Lists;
+import org.logdiff.repair.run.Operator;
+import org.logdiff.repair.run.Rights;
+import org.logdiff.repair.run.Run;
+import org.logdiff.repair.run.Stop;
+import org.logdiff.repair.writer.KeyWriter;
+
+/**
+ * The script of {@code --plan-script}: it finishes what an earlier run has left, and does its
+ * steps.
+ */
+final class PlanJob implements Job {
+  /**
+   * The cluster or an operator can undo these, producers can write more records, and the owners can
+   * answer anew, so each run does them again.
+   */
+  private static final Set<Task> REPEATED =
+      EnumSet.of(
+          Task.MOVE_LEADERSHIP,
+          Task.PAUSE_COMPACTION,
+          Task.PAUSE_RECONCILIATION,
+          Task.SAVE_TRANSACTIONS,
+          Task.SAVE_DISPUTED_VALUES,
+          Task.DECIDE_KEYS,
+          Task.FINISH_KEYS);
+
+  private static final Set<Task> ONLY_SHOWN =
+      EnumSet.of(Task.SHOW, Task.FOR_OWNERS, Task.FOR_OPERATOR);
+
+  private final Run run;
+  private final Tasks tasks;
+
+  /** The steps that this run has only shown. */
+  private final List<Step> shown = new ArrayList<>();
+
+  PlanJob(Run run) {
+    this.run = run;
+    tasks = new Tasks(run);
+  }
+
+  @Override
+  public void carryOut() throws IOException {
+    Arguments arguments = run.arguments;
+    if (!arguments.onlyWrites()) {
+      if (!arguments.answers().isEmpty() && run.plan.gatedPartitions().isEmpty()) {
+        throw new Stop(
+            "this plan decides no key, so --decisions would not be read. To correct an earlier repair, add --write-keys with its saved file.");
+      }
+      if (run.plan.steps().isEmpty()
+          && (arguments.address().isEmpty() || !Files.isDirectory(run.variables.stateRoot()))) {
+        run.operator.say("There is nothing to do.");
+        return;
+      }
+    }
+    if (arguments.address().isEmpty()) {
+      run.plan.steps().forEach(this::showWithoutCluster);
+      end();
+      return;
+    }
+    open();
+    if (arguments.onlyWrites()) {
+      tasks.writes.onlyWrite();
+      return;
+    }
+    finishInterruptedRebuild();
+    if (arguments.restores()) {
+      tasks.undoing.giveUp();
+      return;
+    }
+    if (!run.notes().isDone(Verification.COMPARED)) {
+      new Rights(run).check();
+    }
+    tasks.postponement.postponeForStoppedBrokers();
+    doSteps();
+    tasks.undoing.finishRounds();
+    end();
+  }
+
+  private void open() throws IOException {
+    run.connect();
+    run.openState();
+    run.picture.checkTopics();
+    run.state().forgetRecreatedTopics(run.picture.topics());
+    // A record of an interrupted run may hide a producer's record, which compaction would then
+    // remove.
+    for (Path journal : run.state().allJournals()) {
+      if (run.acts() && KeyWriter.hasOpenBatch(journal)) {
+        run.writer(journal).resume();
+      }
+    }
+  }
+
+  private void finishInterruptedRebuild() throws IOException {
+    if (run.state().rebuild.isEmpty()) {
+      return;
+    }
+    run.operator.say(
+        "An earlier run was interrupted in the rebuild of %s. That comes first."
+            .formatted(Lists.names(run.state().rebuild.partitions())));
+    if (run.acts()) {
+      tasks.pause.relyOn(run.state().paused.topics());
+      tasks.readmission.takeOver();
+      tasks.pause.relyOn(List.of());
+    }
+  }
+
+  private void doSteps() throws IOException {
+    try {
+      for (Step step : run.plan.steps()) {
+        run.operator.begin(step.number(), step.title());
+        doIfDue(step);
+      }
+    } catch (Leadership.Refused e) {
+      run.operator.warn(
+          "The cluster refuses the reassignment, so the script undoes its changes: "
+              + e.getMessage());
+      if (!run.state().rebuild.isEmpty()) {
+        tasks.readmission.takeOver();
+      }
+      tasks.undoing.undo(run.plan.origin().topicIds().keySet());
+      throw new Stop(
+          "the cluster refuses reassignments. Assignments and settings are as they were before the repair.",
+          new Rights(run).otherWays());
+    } finally {
+      run.operator.endSteps();
+    }
+  }
+
+  private void doIfDue(Step planned) throws IOException {
+    Task task = planned.task();
+    boolean takesNewAnswers =
+        (task == Task.DECIDE_KEYS || task == Task.FINISH_KEYS)
+            && !run.arguments.answers().isEmpty();
+    Optional<Step> step = tasks.postponement.without(planned);
+    if (run.notes().isDone(planned.number())) {
+      run.operator.say("Done in an earlier run.");
+    } else if (REPEATED.contains(task)
+        && run.notes().isDone(Verification.COMPARED)
+        && !takesNewAnswers) {
+      run.operator.say("No longer needed.");
+    } else if (step.isEmpty()) {
+      run.operator.say(
+          "Left out, because the repair of "
+              + Lists.names(tasks.postponement.postponed())
+              + " has to wait.");
+      run.operator.noteOmission();
+    } else {
+      carryOut(step.get());
+    }
+  }
+
+  /** A dry run goes on after a step that would stop. */
+  private void carryOut(Step step) throws IOException {
+    int omissions = run.operator.omissions();
+    try {
+      tasks.carryOut(step);
+    } catch (IOException | Stop | ClusterFailure | KafkaException e) {
+      if (run.acts()) {
+        throw e;
+      }
+      run.operator.report(Stop.of(e));
+    }
+    if (ONLY_SHOWN.contains(step.task())) {
+      shown.add(step);
+    } else if (run.operator.omissions() == omissions
+        && !REPEATED.contains(step.task())
+        && !(tasks.postponement.hasHeldBack()
+            && !(Postponement.isOfNothing(step) && step.exportOptions().isEmpty()))) {
+      run.notes().markDone(step.number());
+    }
+  }
+
+  private void showWithoutCluster(Step step) {
+    run.operator.begin(step.number(), step.title());
+    run.operator.show(step.text());
+    if (step.text().isEmpty()) {
+      Stream.concat(step.topics().stream(), step.targets().stream())
+          .forEach(name -> run.operator.say("  " + name));
+    }
+    run.operator.endSteps();
+  }
+
+  private void end() {
+    Operator operator = run.operator;
+    operator.say("");
+    run.plan.omissions().forEach(operator::leaveOut);
+    boolean isWhole = operator.omissions() == 0;
+    if (!run.acts()) {
+      if (run.arguments.address().isEmpty()) {
+        operator.say("No cluster was asked: give HOST:PORT to have the steps checked.");
+      }
+      operator.say(
+          isWhole
+              ? "Nothing was changed. Add --execute to carry out the plan."
+              : "Nothing was changed. A step above would stop, or be left out.");
+      operator.repeatRefusals();
+    } else if (isWhole && !numbers(Task.FOR_OPERATOR).isEmpty()) {
+      operator.say(
+          "The plan is carried out only as far as the script can do that. These steps are left to you:%s%s."
+              .formatted(numbers(Task.FOR_OPERATOR), numbers(Task.FOR_OWNERS)));
+    } else if (isWhole && !numbers(Task.FOR_OWNERS).isEmpty()) {
+      operator.say(
+          "The plan is carried out on the cluster. The steps for the applications are still to be done:%s."
+              .formatted(numbers(Task.FOR_OWNERS)));
+    } else if (isWhole) {
+      operator.say("The plan is carried out.");
+    }
+  }
+
+  private String numbers(Task task) {
+    return shown.stream()
+        .filter(step -> step.task() == task)
+        .map(step -> " " + step.number())
+        .collect(Collectors.joining());
+  }
+
+  @Override
+  public void sayWhatIsLeft() throws IOException {
+    tasks.postponement.reasons().forEach(reason -> run.operator.warn("Left out: " + reason));
+    if (run.hasLock()) {
+      for (String line : tasks.undoing.leftChanges()) {
+        run.operator.warn(line);
+        run.log.add("left", line);
+      }
+      tasks.writes.showWayBack();
+    }
+  }
+}

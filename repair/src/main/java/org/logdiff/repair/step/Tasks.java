@@ -1,0 +1,124 @@
+package org.logdiff.repair.step;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.logdiff.cli.compare.script.Step;
+import org.logdiff.repair.run.Run;
+import org.logdiff.repair.run.Stop;
+
+/** The parts that do a plan's work, and which of them does each task. */
+final class Tasks {
+  final Postponement postponement;
+  final Pause pause;
+  final Readmission readmission;
+  final KeyWrites writes;
+  final Undoing undoing;
+
+  private final Run run;
+  private final Strimzi strimzi;
+  private final Leadership leadership;
+  private final Backups backups;
+  private final SavedValues values;
+  private final Routing routing;
+  private final Questions questions;
+  private final Reassignments reassignments;
+  private final Starts starts;
+  private final ByHand byHand;
+  private final Verification verification;
+  private final List<TopicPartition> unmarked = new ArrayList<>();
+
+  Tasks(Run run) {
+    this.run = run;
+    postponement = new Postponement(run);
+    strimzi = new Strimzi(run);
+    pause = new Pause(run, strimzi);
+    Throttle throttle = new Throttle(run);
+    leadership = new Leadership(run, postponement);
+    backups = new Backups(run, pause);
+    Schemas schemas = new Schemas(run);
+    values = new SavedValues(run, backups, pause, schemas);
+    Gatekeeper gate = new Gatekeeper(run, values, backups, schemas);
+    routing = new Routing(run, gate, leadership, postponement);
+    RebuildGate rebuildGate = new RebuildGate(run, values, backups, gate, pause, schemas);
+    questions = new Questions(run, values, gate, routing, leadership, rebuildGate, postponement);
+    writes = new KeyWrites(run, values, gate, pause);
+    RebuildChecks checks = new RebuildChecks(run);
+    readmission = new Readmission(run, leadership, pause, throttle, checks);
+    reassignments =
+        new Reassignments(
+            run,
+            routing,
+            rebuildGate,
+            backups,
+            values,
+            pause,
+            throttle,
+            leadership,
+            readmission,
+            checks);
+    starts = new Starts(run, routing, rebuildGate, backups, pause, throttle, checks);
+    byHand = new ByHand(run, pause, routing, rebuildGate, postponement);
+    verification = new Verification(run, postponement);
+    undoing = new Undoing(run, verification, pause, strimzi, throttle, leadership, postponement);
+  }
+
+  void carryOut(Step step) throws IOException {
+    switch (step.task()) {
+      case SHOW, FOR_OWNERS, FOR_OPERATOR -> run.operator.show(step.text());
+      case FOR_NEXT_ROUND -> {
+        run.operator.show(step.text());
+        run.operator.leaveOut("this step. Do it, and compare again for a new script.");
+      }
+      case ASK_QUESTION -> {
+        run.operator.show(step.text());
+        throw new Stop(
+            "the rest of the repair depends on the answer. Run the command above for the next round, and add --plan-script FILE if it lacks that option.");
+      }
+      case CONFIRM_FAULT -> byHand.confirmFault(step);
+      case ASK_ABOUT_APPLICATION -> questions.askAboutApplication(step);
+      case ASK_ABOUT_ENTRIES -> questions.askAboutEntries(step);
+      case BY_HAND -> byHand.whilePaused(step);
+      case MARKER_BY_HAND -> unmarked.addAll(byHand.marker(step));
+      case START_BY_HAND -> starts.startByHand(step);
+      case START_BROKER -> starts.startBroker(step);
+      case CATCH_UP -> starts.catchUp(step);
+      case PAUSE_RECONCILIATION -> strimzi.pauseStep(step);
+      case RESUME_RECONCILIATION -> undoing.resumeReconciliation(step);
+      case PAUSE_COMPACTION -> pause.pauseStep(step.topics());
+      case RESUME_COMPACTION -> undoing.resumeCompaction(step);
+      case RESUME_AFTER_MARKER, RESUME_AFTER_MARKER_AND_COMPARISON ->
+          undoing.resumeAfterMarker(step, unmarked);
+      case MOVE_LEADERSHIP -> leadership.moveStep(routing.withoutChosenLeaders(step.moves()));
+      case RESTORE_PREFERRED_LEADERS -> undoing.restorePreferredLeaders();
+      case SAVE_COPIES -> backups.saveCopies(step);
+      case SAVE_TRANSACTIONS -> backups.saveTransactions(step);
+      case SAVE_TAILS -> backups.saveTails(step);
+      case SAVE_VALUES -> backups.saveValues(step);
+      case SAVE_DISPUTED_VALUES -> values.saveStep(step);
+      case DECIDE_KEYS -> questions.decideKeys(step);
+      case FINISH_KEYS -> {
+        reassignments.rebuildAsDecided(step);
+        writes.finish();
+      }
+      case OFFER_KEYS -> writes.offer(step);
+      case DELETE_KEYS -> Deletion.step(run, backups, pause, step);
+      case REBUILD_BY_REASSIGNMENT ->
+          reassignments.rebuild(step.number(), step.broker(), step.rebuilds());
+      case REBUILD_ON_DISK -> starts.rebuildOnDisk(step);
+      case REBUILD -> {
+        // If the broker has been started since the evidence was taken, a reassignment saves a
+        // restart.
+        if (!starts.hasBegunOnDisk(step) && run.cluster().logDirs(step.broker()).isPresent()) {
+          reassignments.rebuild(step.number(), step.broker(), step.rebuilds());
+        } else {
+          starts.rebuildOnDisk(step);
+        }
+      }
+      case REASSIGN_BY_HAND -> byHand.rebuild(step, RebuildGate.Way.REASSIGN);
+      case REBUILD_ON_DISK_BY_HAND -> byHand.rebuild(step, RebuildGate.Way.MOVE);
+      case COMPARE -> verification.compareStep(step);
+    }
+  }
+}

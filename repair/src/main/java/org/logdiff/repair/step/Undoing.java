@@ -1,0 +1,181 @@
+package org.logdiff.repair.step;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.logdiff.cli.compare.script.Step;
+import org.logdiff.cli.compare.script.Task;
+import org.logdiff.repair.run.Lists;
+import org.logdiff.repair.run.Notes;
+import org.logdiff.repair.run.Run;
+import org.logdiff.repair.run.State;
+import org.logdiff.repair.run.Stop;
+import org.logdiff.repair.writer.KeyWriter;
+
+/** Ends the pause, the throttle and the moves of leaders, whichever round has begun them. */
+record Undoing(
+    Run run,
+    Verification verification,
+    Pause pause,
+    Strimzi strimzi,
+    Throttle throttle,
+    Leadership leadership,
+    Postponement postponement) {
+
+  void resumeCompaction(Step step) throws IOException {
+    verification.check();
+    verification.checkOtherPartitions(
+        Lists.those(step.topics(), topic -> pause.isPaused(topic) && !pause.isNoted(topic)));
+    pause.end(step.topics(), step.lagsBeforePause());
+  }
+
+  /**
+   * @param unmarked the partitions in which a marker by hand has not ended its transaction
+   */
+  void resumeAfterMarker(Step step, List<TopicPartition> unmarked) throws IOException {
+    if (!unmarked.isEmpty()) {
+      throw new Stop(
+          "compaction stays paused until the marker is written in " + Lists.names(unmarked) + ".");
+    }
+    run.operator.confirm(
+        "Are all replicas in the ISR, and does the application's team confirm that consumers get the right records?");
+    if (step.task() == Task.RESUME_AFTER_MARKER_AND_COMPARISON) {
+      resumeCompaction(step);
+    } else {
+      pause.end(step.topics(), step.lagsBeforePause());
+      verification.markCompared(); // or a later run would pause the topics again
+    }
+  }
+
+  /** It covers the partitions of earlier rounds too. */
+  void restorePreferredLeaders() throws IOException {
+    verification.check();
+    Map<TopicPartition, List<Integer>> earlier = run.state().order.listsOf(visibleTopics());
+    earlier.keySet().removeIf(each -> !postponement.isFinished(each));
+    if (earlier.isEmpty()) {
+      run.operator.say("No script has changed the order of these replicas, so it stays.");
+    } else if (run.acts() || run.picture.areAllInSync(earlier.keySet())) {
+      leadership.restore(earlier, Leadership.Purpose.REPAIR);
+    } else {
+      run.operator.say(
+          "It would give the replicas their earlier order, and elect the preferred leaders.");
+    }
+  }
+
+  /** The operator would revert whatever is still changed, so the rest is undone first. */
+  void resumeReconciliation(Step step) throws IOException {
+    verification.check();
+    if (run.acts()) {
+      if (strimzi.hasAnnotationsByHand()) {
+        run.operator.show(step.text());
+      }
+      undo(Lists.those(visibleTopics(), postponement::isFinished));
+    }
+  }
+
+  /** The steps of this plan undo its own changes. Those of earlier rounds are undone here. */
+  void finishRounds() throws IOException {
+    if (!postponement.postponed().isEmpty()) {
+      return;
+    }
+    if (!postponement.waiting().isEmpty()) {
+      postponement.waiting().clear();
+      verification.forget();
+    }
+    if (run.state().hasChangesIn(visibleTopics())) {
+      run.operator.say("");
+      run.operator.say(
+          run.acts()
+              ? "Undoing the changes of earlier rounds."
+              : "It would end by undoing what earlier runs have paused or moved.");
+      verification.check();
+    }
+    if (run.acts()) {
+      undo(visibleTopics());
+    }
+  }
+
+  /** For --restore. */
+  void giveUp() throws IOException {
+    if (run.state().hasChangesIn(visibleTopics())) {
+      leftChanges().forEach(run.operator::say);
+      run.operator.confirm(
+          "Unless the replicas are repaired, a wrong one can lead again, and compaction can remove what it still lacks. Undo these changes now?");
+    }
+    undo(visibleTopics());
+    run.operator.say("The changes that the scripts have noted are undone.");
+  }
+
+  /** Undoes what any round has changed in these topics. */
+  void undo(Collection<String> topics) throws IOException {
+    State state = run.state();
+    pause.relyOn(List.of());
+    throttle.remove();
+    leadership.restore(state.order.listsOf(topics), Leadership.Purpose.UNDO);
+    pause.end(Lists.those(state.paused.topics(), topics::contains), Map.of());
+    strimzi.resume(topics);
+    verification.checkReplication(topics);
+    for (Notes each : List.of(state.replicas, state.repairing, state.topics)) {
+      each.forgetTopics(topics);
+    }
+  }
+
+  private Set<String> visibleTopics() {
+    return run.picture.topics().keySet();
+  }
+
+  /** However a run ends, it says what is still changed. */
+  List<String> leftChanges() throws IOException {
+    State state = run.state();
+    List<String> lines = new ArrayList<>();
+    for (Path journal : state.allJournals()) {
+      interruptedWrite(journal).ifPresent(lines::add);
+    }
+    if (!state.rebuild.isEmpty()) {
+      lines.add(
+          "A rebuild is not finished: %s can have a replica too few. Run this script again, with the address of a running broker."
+              .formatted(Lists.names(state.rebuild.partitions())));
+    }
+    run.picture.failingWrites().ifPresent(lines::add);
+    int before = lines.size();
+    if (!state.throttle.isEmpty()) {
+      lines.add("The replication throttle is still set.");
+    }
+    if (!state.paused.isEmpty()) {
+      lines.add(
+          "Compaction is still paused, and the logs grow: "
+              + String.join(", ", state.paused.topics())
+              + ".");
+    }
+    if (!state.order.isEmpty()) {
+      lines.add(
+          "The preferred leaders are still moved: " + Lists.names(state.order.partitions()) + ".");
+    }
+    if (!state.resources.isEmpty()) {
+      lines.add(
+          "Strimzi's reconciliation is still paused: "
+              + String.join(", ", state.resources.topics())
+              + ".");
+    }
+    if (lines.size() > before) {
+      lines.add(
+          "This script or that of a later comparison undoes these changes once the replicas are consistent; with --restore it does so at once. The earlier state is in %s: on another host, give a copy as STATE_DIR."
+              .formatted(state.directory));
+    }
+    return lines;
+  }
+
+  static Optional<String> interruptedWrite(Path journal) throws IOException {
+    return KeyWriter.hasOpenBatch(journal)
+        ? Optional.of(
+            "A write is not finished, and may hide a producer's newer record. Run this script again soon, and keep %s until then."
+                .formatted(journal))
+        : Optional.empty();
+  }
+}
