@@ -28,7 +28,7 @@ final class Terminal {
       """
       #!/usr/bin/env bash
       case $1 in
-        collect | explain | inspect | key | --script-step) exec '%1$s' "$@" ;;
+        collect | explain | inspect | key) exec '%1$s' "$@" ;;
       esac
       [[ $1 != export || ! " $* " =~ ' --'(tails|transaction)' ' ]] || exec '%1$s' "$@"
       answers=('%2$s'/*)

@@ -88,7 +88,7 @@ final class Trials {
               WrongOutcomesTrial::main),
           new Trial(
               "way-back",
-              "",
+              "[3.9.1]",
               "writes keys after a false statement or a wrong table, and undoes that with the printed command",
               WayBackTrial::main),
           new Trial(
@@ -108,7 +108,7 @@ final class Trials {
               SecuredRepairTrial::main),
           new Trial(
               "mistaken-answers",
-              "[changing] [customers] [later] [raced]",
+              "[3.9.1] [changing] [customers] [later] [raced]",
               "gives the script an operator's ordinary mistakes and true answers over changing data, under SASL and ACLs",
               MistakesTrial::main),
           new Trial(

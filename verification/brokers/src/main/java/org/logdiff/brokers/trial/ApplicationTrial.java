@@ -54,8 +54,7 @@ public final class ApplicationTrial {
     this.work = work;
     this.stage = stage;
     tools = new KafkaTools(work.resolve("bin"), stage.release(), stage.bootstrapServers());
-    tools.set("LOGDIFF", "none");
-
+    tools.set("LOGDIFF", System.getProperty("logdiff.launcher"));
     worker = new ConnectWorker(java(work, tools), stage.bootstrapServers(), stage.aside());
     state = stage.aside().resolve("state");
   }
@@ -213,15 +212,12 @@ public final class ApplicationTrial {
   }
 
   private void repair() throws Exception {
-    tools.speedUp();
     Running script = tools.start("bash plan.sh --execute");
-    for (String said = script.until(QUESTION); said != null; said = script.until(QUESTION)) {
-      if (said.contains("Does a comparison of fresh copies")) {
-        expect(0, compare().status(), "the status of the comparison after the repair");
-      }
+    while (script.until(QUESTION) != null) {
       script.type("yes");
     }
     script.ends(0, "The steps for the applications are still to be done");
+    expect(0, compare().status(), "the status of the comparison after the repair");
     pass("the plan's script repairs both replicas, and ends with the steps for the applications");
   }
 

@@ -45,10 +45,7 @@ public final class BrokerLogsTrial {
     this.work = work;
     this.cluster = cluster;
     this.stage = stage;
-    // The script needs the tools of Kafka 3.2 or later.
-    KafkaRelease ofTools =
-        cluster.release().needsZooKeeper() ? KafkaRelease.old("3.9.1") : cluster.release();
-    tools = new KafkaTools(work.resolve("bin"), ofTools, cluster.bootstrapServers());
+    tools = new KafkaTools(work.resolve("bin"), cluster.release(), cluster.bootstrapServers());
     tools.set("LOGDIFF", System.getProperty("logdiff.launcher"));
   }
 
@@ -102,7 +99,6 @@ public final class BrokerLogsTrial {
     }
     stage.control().assign(Stage.FOO_0, List.of(2, 1, 3));
     stage.lead(2);
-    tools.speedUp();
     try (HarmJudge harm =
         new HarmJudge(stage, List.of(Stage.FOO_0), (any, key) -> truth.get(key))) {
       Running script = tools.start("bash plan.sh --execute").untilOffer();

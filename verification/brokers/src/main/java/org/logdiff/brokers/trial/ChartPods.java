@@ -110,7 +110,7 @@ final class ChartPods {
         """
         mkdir -p root paused logdiff/{bin,lib}
         "$CHECKOUT/bin/logdiff" --version
-        cp "$CHECKOUT/bin/logdiff" logdiff/bin
+        cp "$CHECKOUT"/bin/logdiff{,-repair} logdiff/bin
         cp -R "$CHECKOUT"/cli/target/lib/{*.jar,native} logdiff/lib
         chmod -R a+rX logdiff kafka
         """);

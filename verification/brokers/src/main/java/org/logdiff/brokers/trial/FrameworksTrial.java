@@ -256,7 +256,6 @@ public final class FrameworksTrial {
           return null;
         });
     new Thread(traffic).start();
-    Running host = tools.hostInOneJvm();
     try {
       writeInsteadOfRebuild();
       runScript();
@@ -279,7 +278,6 @@ public final class FrameworksTrial {
               entry -> entry.getKey().contains("/finals/") && before.entrySet().contains(entry));
       expect(Map.of(), after, "what is wrong after the plan");
     } finally {
-      host.kill();
       isOver.set(true);
       traffic.get();
     }

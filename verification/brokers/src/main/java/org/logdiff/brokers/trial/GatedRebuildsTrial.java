@@ -52,7 +52,6 @@ public final class GatedRebuildsTrial {
       KafkaTools tools =
           new KafkaTools(work.resolve("bin"), cluster.release(), cluster.bootstrapServers());
       tools.set("LOGDIFF", System.getProperty("logdiff.launcher"));
-      tools.speedUp();
       try (Stage stage = new Stage(cluster, new Truth());
           ConsumerGroups groups = new ConsumerGroups(cluster.bootstrapServers())) {
         GatedRebuildsTrial trial = new GatedRebuildsTrial(stage, groups, tools);

@@ -128,7 +128,6 @@ public final class LargeOutageTrial {
           wrong.equals(new HashSet<>(Files.readAllLines(work.resolve(list)))),
           list + " has exactly those keys");
     }
-    tools.speedUp();
     try (HarmJudge harm =
         new HarmJudge(
             stage,

@@ -112,7 +112,6 @@ public final class ManyMarkersTrial {
       expect(true, wrong.equals(listed), list + " has exactly those keys");
     }
 
-    tools.speedUp();
     try (HarmJudge harm =
         new HarmJudge(stage, ALL, (partition, key) -> committed.get(partition + "\t" + key))) {
       Running script = tools.start("bash plan.sh --execute").untilOffer();

@@ -25,7 +25,6 @@ import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.SecuredListener;
 import org.logdiff.brokers.cluster.Waiting;
-import org.logdiff.brokers.server.KafkaRelease;
 import org.logdiff.brokers.stage.Stage;
 import org.logdiff.brokers.stage.Truth;
 
@@ -33,7 +32,7 @@ import org.logdiff.brokers.stage.Truth;
  * Gives a plan's script the mistakes of a hurried operator, and true answers, on a cluster with
  * SASL_SSL and ACLs.
  *
- * <pre>MistakesTrial EMPTY_DIRECTORY [changing] [customers] [later] [raced]</pre>
+ * <pre>MistakesTrial EMPTY_DIRECTORY [3.9.1] [changing] [customers] [later] [raced]</pre>
  */
 public final class MistakesTrial {
   /** Finds what a script says about an answer that it does not simply take. */
@@ -64,7 +63,6 @@ public final class MistakesTrial {
     tools = new KafkaTools(work.resolve("bin"), stage.release(), stage.bootstrapServers());
     tools.logIn(secured.bootstrapServers(), secured.properties());
     tools.set("LOGDIFF", System.getProperty("logdiff.launcher"));
-    tools.speedUp();
     stage.control().allow(SecuredListener.USER, AclOperation.ALTER, null);
   }
 
@@ -72,9 +70,11 @@ public final class MistakesTrial {
   public static void main(String[] arguments) throws Exception {
     Path work = Files.createDirectories(Path.of(arguments[0])).toAbsolutePath();
     Map<String, Integer> chosen = new TreeMap<>(DELETED_KEYS);
-    chosen.keySet().removeIf(name -> arguments.length > 1 && !List.of(arguments).contains(name));
+    if (Stream.of(arguments).anyMatch(chosen::containsKey)) {
+      chosen.keySet().retainAll(List.of(arguments));
+    }
     try (Cluster cluster =
-        new Cluster(work, SecuredRepairTrial.settings(KafkaRelease.current().version()))) {
+        new Cluster(work, SecuredRepairTrial.settings(WayBackTrial.release(arguments)))) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::closeQuietly));
       SecuredListener secured = new SecuredListener(cluster, work);
       cluster.formatAndStart();

@@ -48,7 +48,6 @@ final class ProductionRepair {
 
   void run() throws Exception {
     Map<String, Object> settings = settings();
-    Running host = tools.hostInOneJvm();
     try (Store store = newStore();
         Store right = newStore()) {
       TrimmedMetadata.await(cluster);
@@ -65,8 +64,6 @@ final class ProductionRepair {
       HarmJudge.expectNoHarm("after the script", Set.of(), harm.keysButExtraIn(stuck));
       refillAsPlanned(store);
       check("After the plan, the store has", WrongData.inStore(store, shop), true);
-    } finally {
-      host.kill();
     }
     expect(settings, settings(), "the settings and the replica lists");
     check("After the plan, the replicas have", WrongData.inReplicas(production), true);

@@ -31,7 +31,7 @@ import org.logdiff.brokers.stage.Truth;
  * Carries out the steps that write keys as they are printed. After a false statement or a wrong
  * table, it types the printed way back, and reads every key with each broker as the leader.
  *
- * <pre>WayBackTrial EMPTY_DIRECTORY</pre>
+ * <pre>WayBackTrial EMPTY_DIRECTORY [3.9.1]</pre>
  */
 public final class WayBackTrial {
   /** Broker 3 was down, but it has also won an unclean election. */
@@ -60,8 +60,7 @@ public final class WayBackTrial {
   /** Throws at the first thing that is not as it should be. */
   public static void main(String[] arguments) throws Exception {
     Path work = Files.createDirectories(Path.of(arguments[0])).toAbsolutePath();
-    try (Cluster cluster =
-        new Cluster(work, SecuredRepairTrial.settings(KafkaRelease.current().version()))) {
+    try (Cluster cluster = new Cluster(work, SecuredRepairTrial.settings(release(arguments)))) {
       cluster.formatAndStart();
       try (Stage stage = new Stage(cluster, new Truth());
           WayBackTopics topics = new WayBackTopics(stage)) {
@@ -80,6 +79,13 @@ public final class WayBackTrial {
         }
       }
     }
+  }
+
+  /** The release that the word after the directory names, or else the newest. */
+  static String release(String[] arguments) {
+    return arguments.length > 1 && arguments[1].matches("[\\d.]+")
+        ? arguments[1]
+        : KafkaRelease.current().version();
   }
 
   private PrintedPlan plan(String topic, String options) throws Exception {
