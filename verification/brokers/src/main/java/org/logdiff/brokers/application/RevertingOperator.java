@@ -28,7 +28,10 @@ public final class RevertingOperator implements AutoCloseable {
         tools.resolve("kubectl"),
         """
         case $* in
-          *' get '*) echo "%1$s|||$(cat '%2$s' 2>/dev/null)" ;;
+          *' get '*)
+            echo '{"items": [{"metadata": {"name": "%1$s", "annotations": {'
+            [ ! -e '%2$s' ] || echo '"strimzi.io/pause-reconciliation": "true"'
+            echo '}}}]}' ;;
           *' annotate '*=true) echo true >'%2$s' ;;
           *' annotate '*-) rm '%2$s' ;;
         esac

@@ -125,16 +125,6 @@ public final class KafkaTools {
     }
   }
 
-  /**
-   * A directory for {@link #start}, whose tool waits first, so that a script can be killed there.
-   */
-  public Path withDelay(String tool) throws IOException {
-    Path delayed = directory.resolve("delayed");
-    writeScript(
-        delayed.resolve(tool), "sleep 10\nexec '%s' \"$@\"\n".formatted(directory.resolve(tool)));
-    return delayed;
-  }
-
   private void writeScripts(String options) throws IOException {
     String jars =
         Stream.of(release.classPath().split(File.pathSeparator))

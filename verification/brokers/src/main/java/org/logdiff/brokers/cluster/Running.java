@@ -19,6 +19,7 @@ public final class Running {
   private final Process process;
   private final BufferedReader output;
   private final StringBuilder said = new StringBuilder();
+  private boolean hasInputEnded;
 
   Running(String command, ProcessBuilder shell) throws IOException {
     this.command = command;
@@ -42,7 +43,7 @@ public final class Running {
       if (Stream.of(texts).anyMatch(line::contains)) {
         return said.substring(from);
       }
-      if (line.contains(OFFER)) {
+      if (line.contains(OFFER) && !hasInputEnded) {
         type("no");
       }
     }
@@ -70,6 +71,7 @@ public final class Running {
 
   /** As Ctrl-D does. */
   public void endInput() throws IOException {
+    hasInputEnded = true;
     process.getOutputStream().close();
   }
 

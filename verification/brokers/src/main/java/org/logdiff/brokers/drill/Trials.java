@@ -14,6 +14,7 @@ import org.logdiff.brokers.trial.CommitTrial;
 import org.logdiff.brokers.trial.FrameworksTrial;
 import org.logdiff.brokers.trial.FullDisk;
 import org.logdiff.brokers.trial.GatedRebuildsTrial;
+import org.logdiff.brokers.trial.KilledRepairTrial;
 import org.logdiff.brokers.trial.LargeClusterTrial;
 import org.logdiff.brokers.trial.LargeOutageTrial;
 import org.logdiff.brokers.trial.LostDisksTrial;
@@ -33,6 +34,7 @@ import org.logdiff.brokers.trial.ShortRepairTrial;
 import org.logdiff.brokers.trial.SkippedMarkerTrial;
 import org.logdiff.brokers.trial.StartOrderTrial;
 import org.logdiff.brokers.trial.StateTrial;
+import org.logdiff.brokers.trial.TimedRepairTrial;
 import org.logdiff.brokers.trial.TransactionTrial;
 import org.logdiff.brokers.trial.WatchTrial;
 import org.logdiff.brokers.trial.WayBackTrial;
@@ -96,6 +98,16 @@ final class Trials {
               "[3.9.1] [BROKER...] [@CHANGE...]",
               "kills each broker after each change that the script makes, and runs the script again",
               SecondFailureTrial::main),
+          new Trial(
+              "killed-repair",
+              "[3.9.1] [all] [POINT...]",
+              "kills logdiff-repair at each step and change, and goes on with the same script, a new plan or --restore",
+              KilledRepairTrial::main),
+          new Trial(
+              "timed-repair",
+              "[LAUNCHER...]",
+              "times the dry run and the repair of 100 partitions, also with other builds of logdiff",
+              TimedRepairTrial::main),
           new Trial(
               "gated-rebuilds",
               "",

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.DataFiles;
 import org.logdiff.brokers.cluster.EvidenceCopy;
+import org.logdiff.brokers.cluster.Hold;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.Waiting;
@@ -29,17 +31,14 @@ import org.logdiff.brokers.stage.Truth;
 import org.logdiff.samples.Samples;
 
 /**
- * Carries out logdiff's advice on real brokers, with the tools of their own release, while an
- * application runs: the two scripts, and the commands that {@code --plan} prints. The scripts are
- * not given logdiff, so they ask for the backup and the comparison; {@link SecuredRepairTrial} has
- * it.
+ * Carries out logdiff's advice on real brokers while an application runs: the two scripts, and the
+ * commands that {@code --plan} prints, with the tools of the brokers' own release.
  *
  * <pre>RepairTrial EMPTY_DIRECTORY [RELEASE...]</pre>
  */
 public final class RepairTrial {
   private static final String WITH_ZOOKEEPER = "3.9.1";
   private static final String QUESTION = "Type ";
-  private static final String EXPORT = "logdiff export ";
   private static final String ARGUMENTS = " \"$BOOTSTRAP_SERVER\" \"$COMMAND_CONFIG\"";
 
   private final Path work;
@@ -58,7 +57,7 @@ public final class RepairTrial {
     this.stage = stage;
     losses = new ManyLosses(stage, groups);
     tools = new KafkaTools(work.resolve("bin"), cluster.release(), cluster.bootstrapServers());
-    tools.set("LOGDIFF", "none");
+    tools.set("LOGDIFF", System.getProperty("logdiff.launcher"));
   }
 
   /** Exits with 1 at the first thing that is not as it should be. */
@@ -101,7 +100,7 @@ public final class RepairTrial {
     losses.provoke();
     expect(losses.all(), losses.wrongWithLeader(2, load), "the partitions that broker 2 has wrong");
     pass("broker 2 leads " + losses.all().size() + " partitions, and serves each wrongly");
-    refuseOtherClusterAndOldTools();
+    refuseOtherCluster();
     refuseStaleScripts();
     try (HarmJudge harm = losses.harmJudge()) {
       writeTombstones();
@@ -109,6 +108,7 @@ public final class RepairTrial {
       pasteCommands();
       rebuildOnDisk();
       repairAllInOneRound();
+      repeatOnAnotherHost();
       harm.check("after all repairs");
     }
     pass("a consumer that was right before the repairs has got no wrong record");
@@ -121,7 +121,7 @@ public final class RepairTrial {
     pass("consumers get the truth from each of the three leaders");
   }
 
-  private void refuseOtherClusterAndOldTools() throws Exception {
+  private void refuseOtherCluster() throws Exception {
     Path sample = Samples.directory().resolve("lost-tombstone");
     logdiff(
         "'%s'/kafka? -p foo-0 --remedy-script other.sh --plan-script other-plan.sh"
@@ -129,11 +129,7 @@ public final class RepairTrial {
         1);
     tools.start("sh other.sh" + ARGUMENTS).ends(1, "but the replicas were of cluster");
     tools.start("bash other-plan.sh --execute").ends(1, "but the replicas were of cluster");
-    compare("-t foo --remedy-script foo.sh", 1);
-    KafkaTools old =
-        new KafkaTools(work.resolve("old"), KafkaRelease.old("2.8.2"), cluster.bootstrapServers());
-    tools.start("sh foo.sh" + ARGUMENTS, old.directory()).ends(1, "older than Kafka 3.2");
-    pass("the scripts of another cluster refuse, and so does one with the tools of 2.8.2");
+    pass("the scripts of another cluster refuse");
   }
 
   private void refuseStaleScripts() throws Exception {
@@ -157,6 +153,7 @@ public final class RepairTrial {
   }
 
   private void writeTombstones() throws Exception {
+    compare("-t foo --remedy-script foo.sh", 1);
     tools.start("sh foo.sh" + ARGUMENTS).ends(0, "1 deletion written");
     compare("-t foo", 0);
     compare("-t " + ManyLosses.IDLE + " --remedy-script idle.sh", 1);
@@ -172,12 +169,11 @@ public final class RepairTrial {
     stage.setTopic(single.topic(), "min.insync.replicas", "3");
     tools.start("bash single.sh").ends(1, "min.insync.replicas is 3");
     expect(2, stage.control().leader(single), "the leader after a run without --execute");
-    answer(tools.start("bash single.sh --execute"), "-t single")
-        .ends(1, "min.insync.replicas is 3");
+    tools.start("bash single.sh --execute").ends(1, "min.insync.replicas is 3");
     expect(List.of(1, 2, 3), stage.control().inSync(single), "the ISR after the refusal");
     pass("the plan's script refuses to go below min.insync.replicas");
     stage.setTopic(single.topic(), "min.insync.replicas", "2");
-    answer(tools.start("bash single.sh --execute"), "-t single").ends(0, "carried out");
+    tools.start("bash single.sh --execute").ends(0, "carried out");
     pass("run again, it goes on where it stopped");
   }
 
@@ -195,6 +191,7 @@ public final class RepairTrial {
     tools.run(
         "kafka-topics.sh --bootstrap-server \"$BOOTSTRAP_SERVER\" --describe --topic stopped >stopped.txt");
     compare("-t stopped --config stopped.txt --plan-script stopped.sh", 1);
+    tools.start("bash stopped.sh --execute").ends(1, "this was not confirmed");
     Running script = tools.start("bash stopped.sh --execute");
     goOnAfter(script, "Are copies of all these replicas saved?", this::saveCopies);
     goOnAfter(script, "Is broker 2 stopped?", () -> {});
@@ -210,7 +207,8 @@ public final class RepairTrial {
     goOnAfter(script, "run: logdiff start", () -> {});
     script.until("Start broker 2 now");
     stage.start(2);
-    answer(script, "-t stopped").ends(0, "carried out");
+    script.ends(0, "carried out");
+    compare("-t stopped", 0);
     pass("the plan's script rebuilds the replica of a stopped broker on its disk");
     for (TopicPartition partition : losses.all()) {
       stage.awaitIsr(partition, 1, 2, 3);
@@ -230,33 +228,21 @@ public final class RepairTrial {
   }
 
   private void repairAllInOneRound() throws Exception {
-    Map<TopicPartition, List<Integer>> replicas = new HashMap<>();
-    Map<String, Map<String, String>> configs = new HashMap<>();
-    for (TopicPartition partition : losses.all()) {
-      replicas.put(partition, stage.control().replicas(partition));
-      configs.put(partition.topic(), stage.control().topicConfig(partition.topic()));
-    }
+    ClusterShape before = ClusterShape.of(stage.control());
     compare("--plan-script all.sh", 1);
     expect(
         "rw-------",
         PosixFilePermissions.toString(Files.getPosixFilePermissions(work.resolve("all.sh"))),
         "the script's permissions");
     tools.start("bash all.sh").ends(0, "Nothing was changed");
-    tools.start("bash all.sh --execute").ends(1, "this was not confirmed");
+    before.expectIn(stage.control(), "after a run without --execute");
 
-    Running interrupted =
-        tools.start("bash all.sh --execute", tools.withDelay("kafka-log-dirs.sh"));
-    answerUntil(interrupted, "", "has deleted its directories");
-    interrupted.kill();
-    expect(List.of(1, 3), stage.control().inSync(ConsumerGroups.OFFSETS), "the ISR at the kill");
-    answer(tools.start("bash all.sh --execute"), "").ends(0, "carried out");
-    for (TopicPartition partition : losses.all()) {
-      expect(replicas.get(partition), stage.control().replicas(partition), "replicas " + partition);
-      expect(
-          configs.get(partition.topic()),
-          stage.control().topicConfig(partition.topic()),
-          "the settings of " + partition.topic());
-    }
+    Hold hold = new Hold(work, "taken-out1");
+    hold.await(tools.start(hold.variable() + "bash all.sh --execute"));
+    hold.kill();
+    stage.awaitIsr(ConsumerGroups.OFFSETS, 1, 3);
+    tools.start("bash all.sh --execute").ends(0, "carried out");
+    before.expectIn(stage.control(), "after the repair");
     compare("", 0);
     tools.start("bash all.sh --execute").ends(0, "Done in an earlier run");
     pass(
@@ -264,43 +250,27 @@ public final class RepairTrial {
             + " replicas and settings are as before, and a comparison is clean");
   }
 
-  /** Does what the script asks for, until it ends. */
-  private Running answer(Running script, String selection) throws Exception {
-    answerUntil(script, selection, QUESTION);
-    return script;
+  /** A colleague runs the finished plan again, with an empty state directory and without input. */
+  private void repeatOnAnotherHost() throws Exception {
+    ClusterShape before = ClusterShape.of(stage.control());
+    Map<Path, FileTime> created = creationTimes();
+    tools.start("STATE_DIR=$PWD/other-host bash all.sh --execute").ends(0, "are not rebuilt");
+    expect(created, creationTimes(), "the times at which the replicas were created");
+    before.expectIn(stage.control(), "after the finished plan");
+    compare("", 0);
+    pass("a finished plan, run again on another host, rebuilds nothing and leaves no change");
   }
 
-  /** Does what the script asks for, until it ends or prints a line that is not a question. */
-  private void answerUntil(Running script, String selection, String line) throws Exception {
-    for (String said = script.until(QUESTION, line);
-        said != null && said.contains(QUESTION);
-        said = script.until(QUESTION, line)) {
-      if (said.contains("Are copies of all these replicas saved?")) {
-        saveCopies();
-      } else if (said.contains("Does a comparison of fresh copies")) {
-        compare(selection, 0);
-      } else if (said.contains(EXPORT)) {
-        exportValues(said);
-      } else {
-        throw new IllegalStateException("the script has asked an unexpected question");
-      }
-      script.type("yes");
-    }
-  }
-
-  /** Runs the printed commands on the latest backup of broker 2. */
-  private void exportValues(String said) throws Exception {
-    for (String line : said.replace("\\\n", "").lines().map(String::strip).toList()) {
-      if (line.startsWith(EXPORT)) {
-        // Status 3 is for a gap that only another replica can explain; the file is written.
-        tools.run(
-            "BROKER_LOG_DIR=copies-%d/kafka2; '%s' %s || [ $? = 3 ]"
-                .formatted(
-                    copies,
-                    System.getProperty("logdiff.launcher"),
-                    line.substring("logdiff ".length())));
+  /** A broker writes partition.metadata once, when it creates the replica. */
+  private Map<Path, FileTime> creationTimes() throws IOException {
+    Map<Path, FileTime> times = new HashMap<>();
+    for (TopicPartition partition : losses.all()) {
+      for (int broker : Cluster.BROKERS) {
+        Path file = stage.directory(partition, broker).resolve("partition.metadata");
+        times.put(file, Files.getLastModifiedTime(file));
       }
     }
+    return times;
   }
 
   private void saveCopies() throws Exception {

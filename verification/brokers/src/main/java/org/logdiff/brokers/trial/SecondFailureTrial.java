@@ -9,21 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
+import org.logdiff.brokers.cluster.Hold;
 import org.logdiff.brokers.cluster.KafkaTools;
-import org.logdiff.brokers.cluster.ReplicaLog;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.server.KafkaRelease;
@@ -43,18 +35,6 @@ public final class SecondFailureTrial {
 
   private static final int TAKEN_OUT = 4;
   private static final long WAIT_MS = 900_000;
-  private static final String DELETED_KEY = "deleted";
-
-  /** Stands before one of Kafka's tools, and waits after the change with the number HOLD. */
-  private static final String HOLDING_TOOL =
-      """
-      '%s' "$@" || exit
-      [[ $* =~ --execute|--alter|--path-to-json-file ]] || exit 0
-      echo >>"$STATE_DIR.changes"
-      (($(wc -l <"$STATE_DIR.changes") == HOLD)) || exit 0
-      touch "$STATE_DIR.held"
-      while [ -e "$STATE_DIR.held" ]; do sleep 1; done
-      """;
 
   /**
    * @param nextRun if present, the script is killed too, and is run with this option during the
@@ -80,24 +60,14 @@ public final class SecondFailureTrial {
   private final Path work;
   private final Stage stage;
   private final KafkaTools tools;
-  private final KafkaProducer<String, String> producer;
-  private final Map<Failure, Set<String>> acknowledged = new ConcurrentHashMap<>();
-  private final AtomicLong sent = new AtomicLong();
+  private final LostTombstones losses;
 
   private SecondFailureTrial(Path work, Stage stage) throws Exception {
     this.work = work;
     this.stage = stage;
-    producer = stage.writer("application", Map.of("delivery.timeout.ms", 300_000)).producer();
-    tools = new KafkaTools(work.resolve("bin"), KafkaRelease.current(), stage.bootstrapServers());
-    tools.set("LOGDIFF", "none");
+    losses = new LostTombstones(work, stage);
+    tools = losses.toolsForManyRuns();
     tools.set("WAIT_SECONDS", "30");
-    tools.speedUp();
-    for (String name : List.of("configs", "leader-election", "reassign-partitions")) {
-      String tool = "kafka-" + name + ".sh";
-      KafkaTools.writeScript(
-          work.resolve("holding").resolve(tool),
-          HOLDING_TOOL.formatted(tools.directory().resolve(tool)));
-    }
   }
 
   /** Throws at the first thing that is not as it should be. */
@@ -139,46 +109,21 @@ public final class SecondFailureTrial {
 
   private void provoke(List<Failure> all) throws Exception {
     for (Failure each : all) {
-      stage.createTopic(each.topic(), 1, Stage.compacted());
-      stage.setTopic(each.topic(), "min.insync.replicas", "2");
-      stage.setTopic(each.topic(), "min.cleanable.dirty.ratio", "0");
-      producer.send(new ProducerRecord<>(each.topic(), DELETED_KEY, "value")).get();
+      losses.createTopic(each.topic(), 1);
     }
-    write(all);
-    stage.stop(2);
-    for (Failure each : all) {
-      producer.send(new ProducerRecord<>(each.topic(), DELETED_KEY, null)).get();
-    }
-    ManyLosses.cleanAway(stage, all.stream().map(Failure::partition).toList(), () -> write(all));
-    stage.start(2);
-    for (Failure each : all) {
-      stage.awaitIsr(each.partition(), 1, 2, 3);
-      stage.lead(each.partition(), 2);
-      expect(true, keysOn(2, each).contains(DELETED_KEY), "the deleted key on broker 2");
-    }
-    LoadedLogdiff logdiff = new LoadedLogdiff(Path.of(System.getProperty("logdiff.launcher")));
-    for (Failure each : all) {
-      LoadedLogdiff.Answer compared =
-          logdiff.run(
-              work.resolve("kafka1"),
-              work.resolve("kafka2"),
-              work.resolve("kafka3"),
-              "--away=2",
-              "--no-unclean-election",
-              "-t",
-              each.topic(),
-              "--plan-script=" + work.resolve(each.topic() + ".sh"));
-      expect(1, compared.status(), compared.text());
-    }
+    losses.provoke();
+    losses.writeScripts();
   }
 
   private void run(List<Failure> round) throws Exception {
     int broker = round.get(0).broker();
     Map<Failure, Running> scripts = new LinkedHashMap<>();
+    Map<Failure, Hold> holds = new LinkedHashMap<>();
     for (Failure each : round) {
       stage.awaitIsr(each.partition(), 1, 2, 3);
       stage.lead(each.partition(), 2);
-      scripts.put(each, script(each, "--execute"));
+      holds.put(each, new Hold(work, "after" + each.change()));
+      scripts.put(each, script(each, holds.get(each).variable(), "--execute"));
     }
     Waiting.until(
         "all scripts are held",
@@ -186,21 +131,21 @@ public final class SecondFailureTrial {
         () -> {
           write(round);
           Thread.sleep(1000);
-          return round.stream().map(this::hold).allMatch(Files::exists);
+          return holds.values().stream().allMatch(Hold::isReached);
         });
     stage.kill(broker);
-    round.forEach(this::send);
+    round.forEach(each -> losses.send(each.partition()));
     Waiting.until("the broker is fenced", WAIT_MS, () -> !stage.control().allBrokersUp());
     for (Failure each : round) {
       if (each.nextRun().isPresent()) {
-        scripts.get(each).kill();
-        Files.delete(work.resolve(each.topic()).resolve("lock"));
-        scripts.put(each, script(each, each.nextRun().get()));
+        holds.get(each).kill();
+        scripts.put(each, script(each, "", each.nextRun().get()));
+      } else {
+        holds.get(each).release();
       }
-      Files.delete(hold(each));
     }
     for (Running script : scripts.values()) {
-      script.status();
+      LostTombstones.confirmAll(script).status();
     }
     write(round);
     System.out.println("PASSED: all topics accept writes without broker " + broker);
@@ -224,12 +169,13 @@ public final class SecondFailureTrial {
           each,
           script(
               each,
+              "",
               each.change() >= TAKEN_OUT && (each.change() + broker) % 2 == 0
                   ? "--restore"
                   : "--execute"));
     }
     for (Failure each : round) {
-      scripts.get(each).ends(0, "");
+      LostTombstones.confirmAll(scripts.get(each)).ends(0, "");
     }
     CleanerPasses.await(
         stage.bootstrapServers(), round.stream().map(Failure::topic).toList()::contains);
@@ -241,50 +187,18 @@ public final class SecondFailureTrial {
   private void judge(Failure failure) throws Exception {
     write(List.of(failure));
     expect(List.of(2, 1, 3), stage.control().replicas(failure.partition()), "the replicas");
-    stage.awaitReplicated(failure.partition(), 1, 2, 3);
-    for (int broker : Cluster.BROKERS) {
-      Set<String> keys = keysOn(broker, failure);
-      expect(false, keys.contains(DELETED_KEY), "the deleted key on broker " + broker);
-      expect(true, keys.containsAll(acknowledged.get(failure)), "all records on broker " + broker);
-    }
+    losses.expectKeys(failure.partition(), Cluster.BROKERS);
     System.out.printf(
         "PASSED: %s has three right replicas with all %d acknowledged records%n",
-        failure.topic(), acknowledged.get(failure).size());
+        failure.topic(), losses.acknowledged(failure.partition()));
   }
 
-  /** Without logdiff, a script asks for the backup and the comparison, and writes no key. */
-  private Running script(Failure failure, String option) throws IOException {
+  private Running script(Failure failure, String variable, String option) throws IOException {
     return tools.start(
-        "yes yes | HOLD=%d STATE_DIR=$PWD/%s bash %2$s.sh %s"
-            .formatted(failure.change(), failure.topic(), option),
-        work.resolve("holding"));
-  }
-
-  private Path hold(Failure failure) {
-    return work.resolve(failure.topic() + ".held");
+        "%sSTATE_DIR=$PWD/%s bash %2$s.sh %s".formatted(variable, failure.topic(), option));
   }
 
   private void write(List<Failure> failures) throws Exception {
-    for (Future<RecordMetadata> each : failures.stream().map(this::send).toList()) {
-      each.get();
-    }
-  }
-
-  private Future<RecordMetadata> send(Failure failure) {
-    String key = "key-" + sent.incrementAndGet();
-    return producer.send(
-        new ProducerRecord<>(failure.topic(), key, "value"),
-        (written, error) -> {
-          if (error == null) {
-            acknowledged.computeIfAbsent(failure, any -> ConcurrentHashMap.newKeySet()).add(key);
-          }
-        });
-  }
-
-  private Set<String> keysOn(int broker, Failure failure) throws IOException {
-    return stage.log(failure.partition(), broker).batches().stream()
-        .flatMap(batch -> batch.records().stream())
-        .map(ReplicaLog.Entry::key)
-        .collect(Collectors.toSet());
+    losses.write(failures.stream().map(Failure::partition).toList());
   }
 }

@@ -23,9 +23,11 @@ import org.logdiff.brokers.application.RevertingOperator;
 import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
+import org.logdiff.brokers.cluster.Hold;
 import org.logdiff.brokers.cluster.KafkaTools;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.SecuredListener;
+import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.server.KafkaRelease;
 import org.logdiff.brokers.stage.Stage;
 import org.logdiff.brokers.stage.Truth;
@@ -119,7 +121,13 @@ public final class SecuredRepairTrial {
     try (HarmJudge harm = losses.harmJudge();
         RevertingOperator operator =
             new RevertingOperator(stage.control(), ACCOUNTS.topic(), tools.directory())) {
-      tools.start("bash first.sh --execute").ends(1, "compaction of accounts is no longer paused");
+      // The first three changes reorder the replicas, elect the leaders, and pause accounts.
+      Hold hold = new Hold(work, "after3");
+      Running reverted = tools.start(hold.variable() + "bash first.sh --execute");
+      hold.await(reverted);
+      Waiting.until("the operator reverts the pause", 60_000, () -> operator.reversions() > 0);
+      hold.release();
+      reverted.ends(1, "compaction of accounts is no longer paused");
       expect(1, operator.reversions(), "the operator's reversions");
       pass("the script stops when an operator has reverted its pause");
       firstRound();
@@ -198,7 +206,7 @@ public final class SecuredRepairTrial {
     grant(AclOperation.WRITE, DELETED.topic());
 
     keys.write(REWRITTEN, "new");
-    tools.start("LOGDIFF=none sh rewritten.sh" + run + " >rewritten.txt 2>&1").ends(1, "");
+    tools.start("sh rewritten.sh" + run + " >rewritten.txt 2>&1").ends(1, "");
     Set<String> seen =
         Pattern.compile("(?md)^  keys-rewritten-0: (.*) was written at offset \\d+$")
             .matcher(Files.readString(work.resolve("rewritten.txt"), ISO_8859_1))
@@ -238,11 +246,10 @@ public final class SecuredRepairTrial {
         .ends(1, "--add-config max.compaction.lag.ms=86400000,min.compaction.lag.ms=60000");
     pass("a comparison finds the pause in force, and prints the command with the earlier lags");
 
-    Running killed =
-        tools.start(
-            "bash second.sh --execute --throttle 256K", tools.withDelay("kafka-log-dirs.sh"));
-    expect(true, killed.until("has deleted its directories") != null, "whether it rebuilds");
-    killed.kill();
+    Hold hold = new Hold(work, "taken-out1");
+    hold.await(tools.start(hold.variable() + "bash second.sh --execute --throttle 256K"));
+    hold.kill();
+    stage.awaitIsr(ACCOUNTS, 1, 3);
     expect(List.of(1, 3), stage.control().replicas(ACCOUNTS), "the replicas at the kill");
     expect(true, stage.control().brokerConfig(2).containsKey(RATE), "whether it is throttled");
 
