@@ -34,8 +34,7 @@ class SameProposalLawTest {
       if (result.assessment().keyRepair().isEmpty()) {
         continue;
       }
-      RepairScope scope =
-          RepairScope.parse(RepairScope.of(result.plan(), result.assessment()).word());
+      RepairScope scope = RepairScope.of(result.plan(), result.assessment());
       for (DisputedKey key : life.savedKeys(result.assessment())) {
         OptionalLong own =
             key.proposal().stream().mapToLong(DisputedKey.Proposal::valueOffset).findAny();

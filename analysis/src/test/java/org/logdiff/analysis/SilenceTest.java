@@ -98,8 +98,7 @@ class SilenceTest {
 
   private static RepairScope scopeOf(String history) {
     Assessment partition = assess(history);
-    return RepairScope.parse(
-        RepairScope.of(Planner.resultOf(partition.facts()).plan(), partition).word());
+    return RepairScope.of(Planner.resultOf(partition.facts()).plan(), partition);
   }
 
   private static List<ActionType> types(Assessment partition) {

@@ -311,7 +311,9 @@ class PastedCommandsTest {
             () -> 3,
             () -> false);
 
-    assertEquals(repeated + "--no-unclean-election", inputs.statementsForCluster());
+    assertEquals(
+        repeated + "--no-unclean-election",
+        String.join(" ", inputs.statementsForCluster()).replaceFirst("--away=", "--away "));
     assertEquals(
         "logdiff start /data " + repeated + "--no-unclean-election",
         inputs.stating(Command.of("logdiff start", "/data")).text());

@@ -4,6 +4,8 @@ import com.github.luben.zstd.ZstdInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -48,6 +50,15 @@ public final class Released {
         }
         path.toFile().deleteOnExit();
       }
+    }
+  }
+
+  /** The files of all releases that match. An early release lacks what came with a later one. */
+  public static List<Path> all(String glob) throws IOException {
+    Path folder = folder();
+    PathMatcher matcher = folder.getFileSystem().getPathMatcher("glob:????????/" + glob);
+    try (Stream<Path> all = Files.walk(folder)) {
+      return all.filter(file -> matcher.matches(folder.relativize(file))).sorted().toList();
     }
   }
 }

@@ -1,8 +1,9 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.report.Coverage;
@@ -15,15 +16,26 @@ import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.Reports;
+import org.logdiff.cli.compare.script.ScriptOrigin;
+import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
 
 /** Comparisons of a {@link ModelCluster}. */
 final class Compared {
-  static final ToolJson TOOL = ToolJson.of("1.0", null, List.of());
-  static final RunJson RUN = new RunJson("a", "b", "c", null, "17", "Linux");
+  private static final ToolJson TOOL = ToolJson.of("1.0", null, List.of());
+  private static final RunJson RUN = new RunJson("a", "b", "c", null, "17", "Linux");
 
   private Compared() {}
+
+  static ScriptOrigin origin(Optional<Path> stateFile) {
+    return new ScriptOrigin(TOOL, RUN, stateFile, List.of(), GivenInputs.UNKNOWN);
+  }
+
+  static PartitionReport lostTombstone(String topic) {
+    return of(topic, 9, 0, List.of(Reports.lostTombstone().withCauses(List.of())));
+  }
 
   static PartitionReport of(String topic, long end, long notListed, List<Finding> findings) {
     return of(topic, end, notListed, findings, id -> true);

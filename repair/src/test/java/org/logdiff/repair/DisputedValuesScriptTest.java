@@ -1,10 +1,10 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,12 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.brokers.mock.ProtocolMock;
-import org.logdiff.cli.Program;
-import org.logdiff.cli.TestConsole;
-import org.logdiff.cli.compare.script.ModelCluster.Answer;
-import org.logdiff.cli.compare.script.StandIns.Run;
-import org.logdiff.cli.step.ScriptStep;
-import org.logdiff.cli.writer.Escaped;
+import org.logdiff.cli.row.Escaped;
+import org.logdiff.repair.Host.Run;
+import org.logdiff.repair.ModelCluster.Answer;
 import org.logdiff.samples.Effort;
 
 /**
@@ -60,7 +57,7 @@ class DisputedValuesScriptTest {
   private ProtocolMock brokers;
   private ProtocolMock.Topic topic;
   private ProtocolMock.Partition log;
-  private StandIns tools;
+  private Host tools;
   private Path backups;
 
   @BeforeEach
@@ -80,7 +77,7 @@ class DisputedValuesScriptTest {
             log.append(
                 new String(Escaped.bytes(message.key()), UTF_8),
                 message.value() == null ? null : new String(message.value(), UTF_8));
-    tools = new StandIns(directory, cluster);
+    tools = new Host(directory, cluster);
     backups = Files.createDirectory(directory.resolve("the backups"));
     tools.environment.put("BACKUP_DIR", backups.toString());
     writeScript();
@@ -237,7 +234,6 @@ class DisputedValuesScriptTest {
     for (Answer failure :
         List.of(
             new Answer(2, "", "No space left on device\n"),
-            new Answer(137, "", "Killed\n"),
             new Answer(1, "", "--disputed-keys: the list may be incomplete: damage\n"))) {
       cluster.edits.put(SAVING, written -> failure);
       execute("none\n").ends(1, failure.err(), "could not write all").never(QUESTION);
@@ -255,7 +251,6 @@ class DisputedValuesScriptTest {
     Run run =
         tools.answerLater(
             "script",
-            QUESTION,
             () -> {
               if (isGone) {
                 Files.delete(savedFile());
@@ -290,17 +285,21 @@ class DisputedValuesScriptTest {
   }
 
   @Test
-  void withoutLogdiffItCountsTheKeysOfAFileThatWasSavedByHand() throws Exception {
-    tools.environment.put("LOGDIFF", "not-on-the-path");
+  void withoutABackupItCountsTheKeysOfAFileThatWasSavedByHand() throws Exception {
+    cluster.refusals.put("logdiff collect", Answer.failed("broker 3 is down"));
     Path file = saveByHand();
     Files.write(tools.file("short"), Files.readAllLines(file).subList(0, 2));
     execute("yes\nyes\nnone\n").ends(1, BY_HAND, "without the file").never(QUESTION);
-    execute("short\nnone\n").ends(1, "only 2 of the 3 keys of foo-0").never(QUESTION);
-    execute("by hand\n").ends(1, QUESTION);
+    execute(tools.file("short") + "\nnone\n")
+        .ends(1, "only 2 of the 3 keys of foo-0")
+        .never(QUESTION);
+    execute(file + "\n").ends(1, "could be fetched");
     Files.move(file, tools.file("moved"));
     execute("none\n").ends(1, "is gone or has changed", BY_HAND);
     assertFalse(cluster.changes.contains(REBUILD));
-    execute("moved\nnone\nyes\n").ends(0, "is carried out");
+    cluster.refusals.clear();
+    cluster.refusedOnce.put("logdiff collect", Answer.failed("broker 3 is down"));
+    execute(tools.file("moved") + "\nnone\n").ends(0, "is carried out");
   }
 
   @Test
@@ -316,7 +315,7 @@ class DisputedValuesScriptTest {
     brokers.stop(2);
     foo.leader = 1;
     foo.isr.remove(2);
-    cluster.refusals.put("kafka-log-dirs", Answer.failed("TimeoutException: Timed out"));
+    cluster.stopped.add(2);
     String move = "move these directories";
     execute("yes\n").ends(1, BY_HAND).never(move);
     execute(file + "\nsome\n").ends(1, "nothing is rebuilt").never(move);
@@ -370,7 +369,7 @@ class DisputedValuesScriptTest {
     assertFalse(cluster.changes.contains(REBUILD));
     assertEquals(before, cluster.state());
     assertEquals(0, logdiff(List.of("--bootstrap-server", SERVER)).status());
-    assertEquals(List.of(), files("copies.*"));
+    assertEquals(List.of(), files("copies|logdiff-.*tmp.*"));
   }
 
   @Test
@@ -392,9 +391,9 @@ class DisputedValuesScriptTest {
     IntStream.range(0, 4).forEach(each -> log.skipOffset());
     log.append("last", "kept");
     writeScript();
-    cluster.denied.add("Write foo");
+    cluster.denied.add("WRITE foo");
     String said = execute("none\n").ends(0, "nobody checked 3 of the 7 keys").said();
-    assertTrue(said.endsWith(" --put-back KEY " + SERVER + "\n"), said);
+    assertTrue(said.contains(" --put-back KEY " + SERVER + "\n"), said);
     cluster.denied.clear();
     tools
         .run("script", "", "--execute", "--put-back", "more-1", SERVER)
@@ -444,7 +443,7 @@ class DisputedValuesScriptTest {
     Files.writeString(
         table,
         blank.replaceFirst(",,(.*second)", ",keep 2,$1").replace(",,delete", ",delete,delete"));
-    tools.run("script", "", check).ends(1, "DO NOT REBUILD foo-0", "--execute --decisions=");
+    tools.run("script", "", check).ends(1, "DO NOT REBUILD foo-0", "--execute --decisions ");
   }
 
   /** In topic bar each replica has a value that another lacks, so no sample decides it. */
@@ -497,7 +496,7 @@ class DisputedValuesScriptTest {
         .never("--put-back");
     assertTrue(Files.readString(files("rebuild.*jsonl").get(0)).contains("offset 0"));
     assertTrue(cluster.changes.contains(REBUILD));
-    assertEquals(0, calls("kafka-run-class"));
+    assertEquals(0, calls("leaders"));
   }
 
   @Test
@@ -545,6 +544,7 @@ class DisputedValuesScriptTest {
 
   @Test
   void avroKeysAreDecodedWithTheSchemasOfTheCluster() throws Exception {
+    cluster.topic("_schemas");
     brokers
         .createTopic("_schemas", 1)
         .partitions()
@@ -583,18 +583,11 @@ class DisputedValuesScriptTest {
     if (arguments.contains("--disputed-keys")) {
       return logdiff(Stream.concat(arguments.stream(), optionsOfSaving.stream()).toList());
     }
-    return List.of("collect", ScriptStep.OPTION).contains(arguments.get(0))
-        ? logdiff(arguments)
-        : Answer.of("");
+    return arguments.get(0).equals("collect") ? logdiff(arguments) : Answer.of("");
   }
 
   private Answer logdiff(List<String> arguments) {
-    TestConsole test = TestConsole.pipe();
-    String[] forMock =
-        arguments.stream()
-            .map(word -> word.replace(SERVER, brokers.address()))
-            .toArray(String[]::new);
-    return new Answer(Program.run(test.console, forMock), test.out(), test.err());
+    return Answer.ofLogdiff(arguments, brokers, Map.of());
   }
 
   private Run execute(String typed) throws Exception {

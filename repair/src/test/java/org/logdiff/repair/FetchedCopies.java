@@ -1,4 +1,4 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import java.io.IOException;
 import java.nio.file.Files;

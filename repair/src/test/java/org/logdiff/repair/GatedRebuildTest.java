@@ -1,9 +1,9 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.cli.compare.script.ModelCluster.Answer;
-import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.repair.Host.Run;
+import org.logdiff.repair.ModelCluster.Answer;
 import org.logdiff.samples.Effort;
 
 /** The rebuilds of broker 2 whose keys no answer can decide, or whose backup fails. */
@@ -26,7 +26,7 @@ class GatedRebuildTest {
 
   @TempDir Path directory;
   private MockIncident incident;
-  private StandIns tools;
+  private Host tools;
 
   @BeforeEach
   void writeRecords() throws Exception {
@@ -70,10 +70,12 @@ class GatedRebuildTest {
   @Test
   void aBackupThatWasCutShortSinceIsMadeAgainWithoutAQuestion() throws Exception {
     planForDamage();
-    incident.cluster.refusedOnce.put("kafka-log-dirs", Answer.failed("Timed out"));
-    execute("").ends(1).never("No backup");
+    incident.cluster.refusedOnce.put("log-dirs 2", Answer.failed("Timed out"));
+    execute("").ends(1).never("No current backup");
     Files.writeString(file(".*/broker-2/foo-0/.*log"), "");
-    execute("").ends(0, "No backup of this script has", "broker 2 is saved in").never("Type ");
+    execute("")
+        .ends(0, "No current backup of this script has", "broker 2 is saved in")
+        .never("Type ");
   }
 
   @Test

@@ -1,9 +1,9 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.brokers.trial.MistakesTrial;
-import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.repair.Host.Run;
 import org.logdiff.samples.Effort;
 
 /**
@@ -179,28 +179,11 @@ class MistakesTest {
   }
 
   @Test
-  void withoutLogdiffOnThePathTheRemedyPassesTheGateUnattended() throws Exception {
-    try (MockIncident drawn = new MockIncident(directory, new Random(1))) {
-      drawn.compare(
-          "--away=2", "--no-unclean-election", "--remedy-script=" + drawn.tools.file("remedy"));
-      drawn.tools.environment.put("LOGDIFF", "not-on-the-path");
-      drawn
-          .tools
-          .run("remedy", "", drawn.brokers.address())
-          .ends(0, "Each key of this change", "22 deletions written")
-          .never("Type ");
-    }
-  }
-
-  @Test
   void theRemedySearchesPartitionsThatWereAdded() throws Exception {
     try (MockIncident drawn = new MockIncident(directory, new Random(1))) {
       drawn.compare(
           "--away=2", "--no-unclean-election", "--remedy-script=" + drawn.tools.file("remedy"));
-      drawn.cluster.edit(
-          "kafka-topics",
-          "(?s)PartitionCount: 1(.*)(\tTopic: foo\tPartition: )0(.*)",
-          "PartitionCount: 2$1$20$3$21$3");
+      drawn.cluster.topic("foo").partitions = 2;
       // The model's partitions share one log, so partition 1 has this value too.
       drawn.cluster.leaders.produce(
           "foo", drawn.disputed.get(0).getBytes(StandardCharsets.UTF_8), "moved");
@@ -332,7 +315,7 @@ class MistakesTest {
       }
       case PARTITIONS_ADDED -> {
         saveKeys();
-        incident.cluster.edit("kafka-topics", "PartitionCount: 1", "PartitionCount: 3");
+        incident.cluster.topic("foo").partitions = 3;
         yield refuses(() -> incident.answer(table, "approve\n"), "has changed from 1 to 3");
       }
       case HANG_UP -> {

@@ -1,7 +1,7 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,9 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.brokers.mock.ProtocolMock;
-import org.logdiff.cli.Program;
-import org.logdiff.cli.TestConsole;
-import org.logdiff.cli.compare.script.ModelCluster.Answer;
+import org.logdiff.repair.ModelCluster.Answer;
 
 /**
  * Only broker 2 has some keys of foo, and a few of these should exist. The real program works on a
@@ -34,7 +32,7 @@ final class MockIncident implements AutoCloseable {
       Pattern.compile("(?m)^(k\\w+),(,[^,]*,'?foo,0,'?(\\d+),[^,]*,(keep[^,]*))");
 
   final ModelCluster cluster = new ModelCluster();
-  final StandIns tools;
+  final Host tools;
   final ProtocolMock.Topic topic;
   final ProtocolMock.Partition log;
   final NavigableSet<String> live = new TreeSet<>();
@@ -72,14 +70,12 @@ final class MockIncident implements AutoCloseable {
         (name, message) ->
             append(
                 message.key(), message.value() == null ? null : new String(message.value(), UTF_8));
-    cluster.edits.put(
-        "kafka-(reassign|leader)",
-        answer -> {
+    cluster.afterMove =
+        () -> {
           log.reassign(foo.replicas);
           log.elect(foo.leader);
-          return answer;
-        });
-    tools = new StandIns(directory, cluster);
+        };
+    tools = new Host(directory, cluster);
   }
 
   void append(String key, String value, Integer... holders) {
@@ -150,7 +146,7 @@ final class MockIncident implements AutoCloseable {
         .replaceAll(row -> "$1," + (exists.test(row.group(3)) ? "$4" : "delete") + "$2");
   }
 
-  StandIns.Run answer(String content, String typed) throws Exception {
+  Host.Run answer(String content, String typed) throws Exception {
     return tools.run(
         "script",
         typed,
@@ -161,29 +157,23 @@ final class MockIncident implements AutoCloseable {
   }
 
   /** Runs the command that a run has printed for putting a value back. */
-  StandIns.Run putBack(StandIns.Run run, String key) throws Exception {
+  Host.Run putBack(Host.Run run, String key) throws Exception {
     return undo(run, "--put-back " + key, "");
   }
 
   /** Runs the printed way back, with some options in place of its --put-back-all. */
-  StandIns.Run undo(StandIns.Run run, String options, String typed) throws Exception {
+  Host.Run undo(Host.Run run, String options, String typed) throws Exception {
     String command =
         run.said().replaceFirst("(?s).*To undo the change of all keys: ([^\n]*).*", "$1");
-    Files.writeString(
-        tools.file("undo"),
+    return tools.type(
         command
             .replace("undo.sh", tools.file("undo.sh").toString())
-            .replace("--put-back-all", options));
-    return tools.run("undo", typed);
+            .replace("--put-back-all", options),
+        typed);
   }
 
   Answer logdiff(List<String> arguments) {
-    TestConsole test = new TestConsole(false, tools.environment);
-    String[] forMock =
-        arguments.stream()
-            .map(word -> word.replace(SERVER, brokers.address()))
-            .toArray(String[]::new);
-    return new Answer(Program.run(test.console, forMock), test.out(), test.err());
+    return Answer.ofLogdiff(arguments, brokers, tools.environment);
   }
 
   @Override

@@ -1,14 +1,12 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,27 +14,45 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import org.logdiff.cli.writer.KeyWriter;
-import org.logdiff.cli.writer.ModelLeaders;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+import org.logdiff.brokers.mock.ProtocolMock;
+import org.logdiff.cli.Program;
+import org.logdiff.cli.TestConsole;
+import org.logdiff.cli.console.Console;
+import org.logdiff.format.Bytes;
+import org.logdiff.live.ClientSettings;
+import org.logdiff.repair.cluster.Cluster;
+import org.logdiff.repair.cluster.ClusterFailure;
+import org.logdiff.repair.cluster.PartitionState;
+import org.logdiff.repair.cluster.TopicState;
+import org.logdiff.repair.run.Lists;
+import org.logdiff.repair.run.Outside;
+import org.logdiff.repair.writer.Leaders;
+import org.logdiff.repair.writer.ModelLeaders;
 
 /**
- * Brokers 1, 2 and 3 as Kafka's tools show them, with one partition for each topic. The writer is
- * the real one, on logs in memory. The answers have the form of Kafka 4.4.0's, which the drills
- * check.
+ * Brokers 1, 2 and 3, with kubectl and a clock that only sleeping moves. The writer is the real
+ * one, on logs in memory. The drills hold the same requests against real brokers.
  */
-final class ModelCluster {
+final class ModelCluster implements Outside, Cluster {
   static final String ID = "O3IgtqWmTB2ivtQPBCpRkw";
-  private static final Answer DENIED =
-      Answer.failed("org.apache.kafka.common.errors.AuthorizationException: denied");
+
+  /** The status of an answer that the cluster would give again. */
+  static final int REFUSED = 9;
 
   final Map<String, Topic> topics = new TreeMap<>();
   final Map<String, String> brokerSettings = new TreeMap<>();
@@ -44,7 +60,7 @@ final class ModelCluster {
   /** A test takes these brokers out of the ISRs itself. */
   final Set<Integer> stopped = new HashSet<>();
 
-  /** As in "Alter -" and "Read foo". */
+  /** As in "ALTER -" and "READ foo". */
   final Set<String> denied = new HashSet<>();
 
   /** Each call, and each call that has changed something. */
@@ -55,40 +71,64 @@ final class ModelCluster {
   /** By the number of changes after which it happens. */
   final Map<Integer, Runnable> events = new HashMap<>();
 
-  /** By a regular expression that is found in the call. */
+  /** These three are by a regular expression that is found in the call. Edits are for logdiff. */
   final Map<String, UnaryOperator<Answer>> edits = new HashMap<>();
-
-  /** Answers the calls of logdiff, by their arguments. */
-  Function<List<String>, Answer> logdiff = arguments -> Answer.of("");
 
   final Map<String, Answer> refusals = new HashMap<>();
   final Map<String, Answer> refusedOnce = new HashMap<>();
+
+  /** The keys that only broker 2 has in a backup, unless a test answers for logdiff itself. */
+  final List<Bytes> lostDeletions = new ArrayList<>(List.of(Bytes.ofUtf8("K")));
+
   final ModelLeaders leaders = new ModelLeaders();
-  String version = "4.4.0";
+
+  /** Answers the calls of logdiff, by their arguments. */
+  Function<List<String>, Answer> logdiff = this::collectOrAgree;
+
+  /** How a broker describes each partition. */
+  UnaryOperator<PartitionState> shown = UnaryOperator.identity();
+
+  UnaryOperator<LogDirs> shownLogDirs = UnaryOperator.identity();
+  Runnable afterMove = () -> {};
+  Runnable whileSleeping = () -> {};
+  String id = ID;
   String annotation = "";
+  String managed = "";
+  String conditionReason = "";
+  OptionalLong firstOpenOffset = OptionalLong.empty();
 
-  /** The KafkaTopic's annotation strimzi.io/managed and the reason of its condition. */
-  String resourceStatus = "|";
+  /** The number of the call at which the program dies, before or after the cluster has got it. */
+  int killAtCall = -1;
 
-  /** A topic's only partition. */
+  boolean isKilledAfterCall;
+
+  /** If there is one, it draws which descriptions come from a broker that lacks the last change. */
+  Random lag;
+
+  private Map<String, TopicState> beforeChange = Map.of();
+  private long changedAtMs = Long.MIN_VALUE;
+  private long nowMs;
+  private boolean wasKilled;
+
+  /** A topic, whose partitions are all alike. */
   static final class Topic {
     final Map<String, String> settings =
         new TreeMap<>(Map.of("cleanup.policy", "compact", "min.insync.replicas", "2"));
 
+    /** The leader at each time that a replica was added. */
+    final List<Integer> copiedLeaders = new ArrayList<>();
+
     List<Integer> replicas = List.of(2, 1, 3);
     Set<Integer> isr = new TreeSet<>(replicas);
     int leader = 2;
+    int partitions = 1;
     String id;
-
-    /** The leader at each time that a replica was added. */
-    final List<Integer> copiedLeaders = new ArrayList<>();
 
     Topic(String name) {
       id = "id-of-" + name;
     }
   }
 
-  /** Standard output has a character for each byte. */
   record Answer(int status, String out, String err) {
     static Answer of(String out) {
       return new Answer(0, out, "");
@@ -97,168 +137,42 @@ final class ModelCluster {
     static Answer failed(String err) {
       return new Answer(1, "", err + "\n");
     }
+
+    /** The real program's, where the model's address stands for that of a mock. */
+    static Answer ofLogdiff(
+        List<String> arguments, ProtocolMock brokers, Map<String, String> environment) {
+      TestConsole test = new TestConsole(false, environment);
+      String[] forMock =
+          arguments.stream()
+              .map(word -> word.replace(Host.SERVER, brokers.address()))
+              .toArray(String[]::new);
+      return new Answer(Program.run(test.console, forMock), test.out(), test.err());
+    }
+  }
+
+  ModelCluster() {
+    leaders.mayWrite = topic -> !denied.contains("WRITE " + topic);
   }
 
   Topic topic(String name) {
     return topics.computeIfAbsent(name, Topic::new);
   }
 
-  void edit(String call, String pattern, String other) {
-    edits.put(call, was -> new Answer(was.status, was.out.replaceAll(pattern, other), was.err));
-  }
-
   /** All that a repair must leave as it was. */
   String state() {
-    return describe(".*") + brokerSettings + annotation;
+    return topics.values().stream()
+            .map(each -> List.of(each.leader, each.replicas, each.isr, each.settings))
+            .toList()
+        + " "
+        + brokerSettings
+        + annotation;
   }
 
-  synchronized Answer answer(List<String> words) throws IOException {
-    String call = String.join(" ", words);
-    calls.add(call);
-    Map<String, Answer> all = new HashMap<>(refusals);
-    all.putAll(refusedOnce);
-    for (Map.Entry<String, Answer> refusal : all.entrySet()) {
-      if (Pattern.compile(refusal.getKey()).matcher(call).find()) {
-        refusedOnce.remove(refusal.getKey());
-        return refusal.getValue();
-      }
-    }
-    int before = changes.size();
-    Answer answer = words.contains("--version") ? Answer.of(version + "\n") : run(words);
-    for (Map.Entry<String, UnaryOperator<Answer>> edit : edits.entrySet()) {
-      if (Pattern.compile(edit.getKey()).matcher(call).find()) {
-        answer = edit.getValue().apply(answer);
-      }
-    }
-    if (changes.size() > before && events.containsKey(changes.size())) {
-      events.remove(changes.size()).run();
-    }
-    return answer;
-  }
-
-  private Answer run(List<String> words) throws IOException {
-    String topic = after(words, "--topic");
-
-    return switch (words.get(0)) {
-      case "kafka-cluster.sh" -> Answer.of("Cluster ID: " + ID + "\n");
-      case "kafka-topics.sh" ->
-          denied.stream().anyMatch(right -> right.matches("DescribeConfigs \\w+"))
-              ? DENIED
-              : Answer.of(describe(topic));
-      case "kafka-configs.sh" -> configs(words);
-      case "kafka-reassign-partitions.sh" -> reassign(words);
-      case "kafka-leader-election.sh" -> elect(words);
-      case "kafka-log-dirs.sh" -> logDirs(Integer.parseInt(after(words, "--broker-list")));
-
-      case "kafka-transactions.sh" -> denied.contains("Read " + topic) ? DENIED : Answer.of("");
-      case "kafka-run-class.sh" -> write(words.subList(2, words.size()));
-      case "kubectl" -> kubectl(words);
-      case "logdiff" -> logdiff(words);
-      default -> throw new IllegalArgumentException(words.get(0));
-    };
-  }
-
-  private static String after(List<String> words, String option) {
-    return words.contains(option) ? words.get(words.indexOf(option) + 1) : "";
-  }
-
-  private static String list(Collection<?> items) {
-    return items.stream().map(Object::toString).collect(Collectors.joining(","));
-  }
-
-  private String describe(String pattern) {
-    StringBuilder out = new StringBuilder();
-    topics.forEach((name, topic) -> {
-      if (name.matches(pattern) && !denied.contains("Describe " + name)) {
-        out.append(
-            "Topic: %s\tTopicId: %s\tPartitionCount: 1\tReplicationFactor: %d\tConfigs: %s\n"
-                .formatted(name, topic.id, topic.replicas.size(), list(topic.settings.entrySet())));
-        out.append(
-            "\tTopic: %s\tPartition: 0\tLeader: %d\tReplicas: %s\tIsr: %s\tElr: \tLastKnownElr: \n"
-                .formatted(name, topic.leader, list(topic.replicas), list(topic.isr)));
-      }
-    });
-    return out.toString();
-  }
-
-  private Answer configs(List<String> words) {
-    String name = after(words, "--entity-name");
-    boolean isTopic = words.contains("topics");
-    Map<String, String> settings = isTopic ? topics.get(name).settings : brokerSettings;
-    String right = words.contains("--alter") ? "AlterConfigs " : "DescribeConfigs ";
-    if (denied.contains(right + (isTopic ? name : "-"))) {
-      return DENIED;
-    }
-    if (words.contains("--describe")) {
-      return Answer.of(
-          "Dynamic configs for %s %s are:\n".formatted(isTopic ? "topic" : "broker", name)
-              + settings.entrySet().stream()
-                  .map(each -> "  " + each + " sensitive=false synonyms={}\n")
-                  .collect(Collectors.joining()));
-    }
-    String added = after(words, "--add-config");
-    if (added.matches(".*\\.ms=\\D.*")) {
-      return Answer.failed("InvalidConfigurationException: Not a number of type LONG");
-    }
-    List<String> deleted = List.of(after(words, "--delete-config").split(","));
-    if (words.contains("--delete-config") && !settings.keySet().containsAll(deleted)) {
-      return Answer.failed("Invalid config(s): " + deleted);
-    }
-    deleted.forEach(settings::remove);
-    Matcher pair = Pattern.compile("([\\w.]+)=(?:\\[(.*?)]|([^,]*))").matcher(added);
-    while (pair.find()) {
-      settings.put(pair.group(1), pair.group(2) != null ? pair.group(2) : pair.group(3));
-    }
-    return change("configure " + name);
-  }
-
-  private Answer change(String what) {
-    changes.add(what);
-    return Answer.of("");
-  }
-
-  private static JsonNode partitionsIn(String file) throws IOException {
-    return new ObjectMapper().readTree(Path.of(file).toFile()).get("partitions");
-  }
-
-  private Answer reassign(List<String> words) throws IOException {
-    if (words.contains("--list")) {
-      return denied.contains("Describe -") ? DENIED : Answer.of("");
-    }
-    for (JsonNode each : partitionsIn(after(words, "--reassignment-json-file"))) {
-      for (JsonNode id : each.get("replicas")) {
-        if (stopped.contains(id.asInt())) {
-          return Answer.failed("Unknown broker id " + id);
-        }
-      }
-    }
-    Map<TopicPartition, List<Integer>> lists = new LinkedHashMap<>();
-    for (JsonNode each : partitionsIn(after(words, "--reassignment-json-file"))) {
-      List<Integer> replicas = new ArrayList<>();
-      each.get("replicas").forEach(id -> replicas.add(id.asInt()));
-      lists.put(new TopicPartition(each.get("topic").asText(), 0), replicas);
-    }
-    return assign(lists);
-  }
-
-  private Answer assign(Map<TopicPartition, List<Integer>> lists) {
-    lists.forEach((partition, replicas) -> {
-      Topic topic = topics.get(partition.topic());
-      for (int id : replicas) {
-        if (!topic.replicas.contains(id)) {
-          topic.copiedLeaders.add(topic.leader);
-          if (!stopped.contains(id)) {
-            topic.isr.add(id);
-          }
-        }
-      }
-      topic.isr.retainAll(replicas);
-      topic.replicas = replicas;
-    });
-    return change(
-        lists.values().stream()
-            .map(ModelCluster::list)
-            .collect(Collectors.joining(" ", "reassign ", "")));
+  /** Whether the last run was killed. */
+  boolean takeKill() {
+    boolean was = wasKilled;
+    wasKilled = false;
+    return was;
   }
 
   void kill(int broker) {
@@ -279,73 +193,264 @@ final class ModelCluster {
         .forEach(topic -> topic.isr.add(broker));
   }
 
-  private Answer elect(List<String> words) throws IOException {
-    if (words.contains("--partition")) {
-      return denied.contains("Alter -") ? DENIED : Answer.failed("UnknownTopicOrPartition");
+  /** Notes a call, and returns what a test has put in place of its answer. */
+  private Optional<Answer> begin(String call) {
+    calls.add(call);
+    if (!isKilledAfterCall) {
+      dieIfDue();
     }
-    for (JsonNode each : partitionsIn(after(words, "--path-to-json-file"))) {
-      Topic topic = topics.get(each.get("topic").asText());
-      if (stopped.contains(topic.replicas.get(0))) {
-        return Answer.failed("PreferredLeaderNotAvailableException");
+    Predicate<String> isFound = pattern -> Pattern.compile(pattern).matcher(call).find();
+    return refusedOnce.keySet().stream()
+        .filter(isFound)
+        .findAny()
+        .map(refusedOnce::remove)
+        .or(() -> refusals.keySet().stream().filter(isFound).findAny().map(refusals::get));
+  }
+
+  private void dieIfDue() {
+    if (calls.size() == killAtCall) {
+      wasKilled = true;
+      throw new UnknownError("killed");
+    }
+  }
+
+  private void request(String call) {
+    begin(call)
+        .ifPresent(answer -> {
+          throw new ClusterFailure(answer.err().strip(), answer.status() == REFUSED);
+        });
+  }
+
+  private void change(String what, Runnable change) {
+    beforeChange = present(topics.keySet());
+    changedAtMs = nowMs;
+    change.run();
+    changes.add(what);
+    Optional.ofNullable(events.remove(changes.size())).ifPresent(Runnable::run);
+    dieIfDue();
+  }
+
+  @Override
+  public Cluster connect(ClientSettings settings, Duration patience) {
+    request("connect " + settings.properties());
+    return this;
+  }
+
+  @Override
+  public String id() {
+    return id;
+  }
+
+  @Override
+  public Set<AclOperation> allowed() {
+    return allowedOn("-");
+  }
+
+  private Set<AclOperation> allowedOn(String name) {
+    return Stream.of(AclOperation.values())
+        .filter(each -> !denied.contains(each + " " + name))
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public Map<String, TopicState> describe(Collection<String> names) {
+    request("describe " + names);
+    Map<String, TopicState> states = present(names);
+    if (lag != null && nowMs < changedAtMs + 300 && lag.nextBoolean()) {
+      states.replaceAll(beforeChange::getOrDefault);
+    }
+    return states;
+  }
+
+  private Map<String, TopicState> present(Collection<String> names) {
+    Map<String, TopicState> states = new LinkedHashMap<>();
+    for (String name : names) {
+      Topic topic = topics.get(name);
+      if (topic != null && allowedOn(name).contains(AclOperation.DESCRIBE)) {
+        Map<TopicPartition, PartitionState> partitions = new LinkedHashMap<>();
+        for (int i = 0; i < topic.partitions; i++) {
+          partitions.put(
+              new TopicPartition(name, i),
+              shown.apply(
+                  new PartitionState(
+                      topic.leader, topic.replicas, List.copyOf(topic.isr), List.of(), false)));
+        }
+        Map<String, String> settings = Map.copyOf(topic.settings);
+        states.put(name, new TopicState(topic.id, partitions, settings, settings, allowedOn(name)));
       }
-      topic.leader = topic.replicas.get(0);
     }
-    return change("elect");
+    return states;
   }
 
-  private Answer logDirs(int broker) {
-    if (stopped.contains(broker)) {
-      return Answer.failed("ERROR: The given brokers do not exist from --broker-list: " + broker);
-    }
-    return Answer.of(
-        "{\"brokers\":[{\"broker\":%d,\"logDirs\":[{\"partitions\":[%s],\"error\":null,\"logDir\":\"d\"}]}]}\n"
-            .formatted(
-                broker,
-                topics.keySet().stream()
-                    .filter(name -> topics.get(name).replicas.contains(broker))
-                    .map(name -> "{\"partition\":\"" + name + "-0\",\"size\":1}")
-                    .collect(Collectors.joining(","))));
+  @Override
+  public Map<String, String> settingsOfBroker(int broker) {
+    request("settings " + broker);
+    return new HashMap<>(brokerSettings);
   }
 
-  private Answer write(List<String> arguments) {
-    if (arguments.isEmpty()) {
-      return Answer.of("The writer is ready.\n");
+  @Override
+  public void configure(
+      ConfigResource resource, Map<String, String> set, Collection<String> removed) {
+    request("configure " + resource.name());
+    Map<String, String> settings =
+        resource.type() == ConfigResource.Type.TOPIC
+            ? topics.get(resource.name()).settings
+            : brokerSettings;
+    change(
+        "configure " + resource.name(),
+        () -> {
+          settings.putAll(set);
+          removed.forEach(settings::remove);
+        });
+  }
+
+  @Override
+  public void reassign(Map<TopicPartition, List<Integer>> lists) {
+    String call =
+        lists.values().stream().map(Lists::ids).collect(Collectors.joining(" ", "reassign ", ""));
+    request(call);
+    change(
+        call,
+        () -> {
+          lists.forEach((partition, replicas) -> assign(topics.get(partition.topic()), replicas));
+          afterMove.run();
+        });
+  }
+
+  private void assign(Topic topic, List<Integer> replicas) {
+    for (int added : Lists.except(replicas, topic.replicas)) {
+      topic.copiedLeaders.add(topic.leader);
+      if (!stopped.contains(added)) {
+        topic.isr.add(added);
+      }
     }
-    leaders.controller = this::assign;
-    leaders.mayWrite = topic -> !denied.contains("Write " + topic);
-    int before = leaders.sent.size();
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    int status = KeyWriter.run(arguments, leaders, new PrintStream(out, true, ISO_8859_1));
-    if (leaders.sent.size() > before) {
-      change("produce");
+    topic.isr.retainAll(replicas);
+    topic.replicas = replicas;
+  }
+
+  @Override
+  public void electPreferredLeaders(Set<TopicPartition> partitions) {
+    request("elect");
+    List<Topic> elected = partitions.stream().map(each -> topics.get(each.topic())).toList();
+    if (elected.stream().anyMatch(topic -> stopped.contains(topic.replicas.getFirst()))) {
+      throw new ClusterFailure("the preferred leader is not available.", false);
     }
-    return new Answer(status, out.toString(ISO_8859_1), "");
+    change(
+        "elect",
+        () -> {
+          elected.forEach(topic -> topic.leader = topic.replicas.getFirst());
+          afterMove.run();
+        });
+  }
+
+  @Override
+  public Optional<LogDirs> logDirs(int broker) {
+    if (begin("log-dirs " + broker).isPresent() || stopped.contains(broker)) {
+      return Optional.empty();
+    }
+    Map<TopicPartition, Long> sizes = new HashMap<>();
+    topics.forEach((name, topic) -> {
+      if (topic.replicas.contains(broker)) {
+        sizes.put(new TopicPartition(name, 0), 1024L);
+      }
+    });
+    return Optional.of(shownLogDirs.apply(new LogDirs(sizes, false)));
+  }
+
+  @Override
+  public OptionalLong firstOpenOffset(TopicPartition partition) {
+    request("producers " + partition);
+    return firstOpenOffset;
+  }
+
+  @Override
+  public Leaders leaders() {
+    request("leaders");
+    return leaders;
   }
 
   /** The topic foo has the KafkaTopic "resource", and another cluster has a topic of that name. */
-  private Answer kubectl(List<String> words) {
-    String last = words.get(words.size() - 1);
+  @Override
+  public Output kubectl(List<String> words) {
+    begin("kubectl " + String.join(" ", words));
     if (words.contains("get")) {
-      return Answer.of(
-          "foo||id-of-another|||\nresource|foo|id-of-foo|"
-              + annotation
-              + "|"
-              + resourceStatus
-              + "\n");
+      return new Output(
+          0,
+          """
+          {"items": [{"metadata": {"name": "foo"}, "status": {"topicId": "id-of-another"}},
+            {"metadata": {"name": "resource", "annotations": {"strimzi.io/pause-reconciliation": "%s", "strimzi.io/managed": "%s"}},
+             "spec": {"topicName": "foo"}, "status": {"topicId": "id-of-foo", "conditions": [{"reason": "%s"}]}}]}\
+          """
+              .formatted(annotation, managed, conditionReason),
+          "");
     }
     if (words.contains("wait")) {
-      return resourceStatus.equals("|")
-          ? Answer.of("")
-          : Answer.failed("error: timed out waiting for the condition on kafkatopics/resource");
+      return (managed + conditionReason).isEmpty()
+          ? new Output(0, "", "")
+          : new Output(1, "", "error: timed out waiting for the condition on kafkatopics/resource");
     }
-    annotation = last.endsWith("-") ? "" : last.substring(last.indexOf('=') + 1);
-    return change("annotate " + words.get(words.size() - 2).replaceAll(".*/", ""));
+    String last = words.getLast();
+    change(
+        "annotate " + words.get(words.size() - 2).replaceAll(".*/", ""),
+        () -> annotation = last.endsWith("-") ? "" : last.substring(last.indexOf('=') + 1));
+    return new Output(0, "", "");
   }
 
-  private Answer logdiff(List<String> words) throws IOException {
-    if (words.contains("--plan-script")) {
-      Files.writeString(Path.of(after(words, "--plan-script")), "the next round");
-    }
-    return logdiff.apply(words.subList(1, words.size()));
+  @Override
+  public int logdiff(Console console, List<String> arguments) {
+    String call = "logdiff " + String.join(" ", arguments);
+    Answer answer = begin(call).orElseGet(() -> answerOfLogdiff(call, arguments));
+    console.out().print(answer.out());
+    console.out().flush();
+    answer.err().lines().forEach(console::advise);
+    nowMs += 1_000;
+    return answer.status();
   }
+
+  private Answer answerOfLogdiff(String call, List<String> arguments) {
+    if (arguments.contains("--plan-script")) {
+      Path next = Path.of(arguments.get(arguments.indexOf("--plan-script") + 1));
+      assertDoesNotThrow(() -> Files.writeString(next, "the next round"));
+    }
+    Answer answer = logdiff.apply(arguments);
+    for (Map.Entry<String, UnaryOperator<Answer>> edit : edits.entrySet()) {
+      if (Pattern.compile(edit.getKey()).matcher(call).find()) {
+        answer = edit.getValue().apply(answer);
+      }
+    }
+    return answer;
+  }
+
+  /** Makes a real backup of {@link #lostDeletions}. Every other command finds nothing. */
+  private Answer collectOrAgree(List<String> arguments) {
+    if (!arguments.getFirst().equals("collect")) {
+      return Answer.of("");
+    }
+    try (ProtocolMock brokers = new ProtocolMock(ID, 3)) {
+      for (String name : topics.keySet()) {
+        ProtocolMock.Partition log = brokers.createTopic(name, 1).partitions().getFirst();
+        log.append("first", "kept");
+        lostDeletions.forEach(key -> log.append(key.toArray(), "deleted", 2));
+        lostDeletions.forEach(_ -> log.skipOffset());
+        log.append("last", "kept");
+      }
+      return Answer.ofLogdiff(arguments, brokers, Map.of());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public long elapsedMs() {
+    return nowMs;
+  }
+
+  @Override
+  public void sleep(long ms) {
+    nowMs += ms;
+    whileSleeping.run();
+  }
+
+  @Override
+  public void close() {}
 }

@@ -1,4 +1,4 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,15 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -36,7 +33,6 @@ import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.Reports;
-import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.json.PlanJson;
 import org.logdiff.samples.Effort;
 
@@ -45,7 +41,7 @@ class PartialRebuildTest {
   @TempDir Path directory;
   private final ModelCluster cluster = new ModelCluster();
   private final Set<String> doubted = new HashSet<>();
-  private StandIns tools;
+  private Host tools;
 
   @Test
   void theJsonHasOneActionForEachBatch() {
@@ -203,11 +199,11 @@ class PartialRebuildTest {
     write(plan("bar", "foo"));
 
     tools
-        .run("script", "no\n", "--execute", StandIns.SERVER)
+        .run("script", "no\n", "--execute", Host.SERVER)
         .ends(1, "Left out: the repair of bar-0", "the logs grow: bar.");
     assertEquals(1, Collections.frequency(cluster.changes, "reassign 1,3"));
 
-    tools.run("script", "yes\n", "--execute", StandIns.SERVER).ends(0, "is carried out");
+    tools.run("script", "yes\n", "--execute", Host.SERVER).ends(0, "is carried out");
     assertEquals(2, Collections.frequency(cluster.changes, "reassign 1,3"));
   }
 
@@ -259,14 +255,11 @@ class PartialRebuildTest {
   }
 
   private void write(Plan plan) throws Exception {
-    tools = tools == null ? new StandIns(directory, cluster) : tools;
-    StringWriter script = new StringWriter();
-    new PlanScript(Compared.TOOL, Compared.RUN, Optional.empty(), RecordDecoder.NONE, List.of())
-        .render(plan, script);
-    Files.writeString(tools.file("script"), script.toString());
+    tools = tools == null ? new Host(directory, cluster) : tools;
+    tools.write("script", plan);
   }
 
-  private StandIns.Run execute() throws Exception {
-    return tools.run("script", "", "--execute", StandIns.SERVER);
+  private Host.Run execute() throws Exception {
+    return tools.run("script", "", "--execute", Host.SERVER);
   }
 }

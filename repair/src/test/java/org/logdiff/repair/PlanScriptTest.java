@@ -1,30 +1,30 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.advice.plan.ClusterAction;
@@ -41,11 +41,12 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.cli.Reports;
-import org.logdiff.cli.compare.script.ModelCluster.Answer;
-import org.logdiff.cli.compare.script.StandIns.Run;
-import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.repair.Host.Run;
+import org.logdiff.repair.ModelCluster.Answer;
+import org.logdiff.repair.cluster.Cluster;
+import org.logdiff.repair.cluster.PartitionState;
 import org.logdiff.samples.Effort;
 
 /** The plan's script against a model cluster: broker 2 has lost a tombstone, and is the leader. */
@@ -54,7 +55,7 @@ class PlanScriptTest {
   private static final String MIN_LAG = CompactionPause.MIN_LAG;
   private static final String MAX_LAG = CompactionPause.MAX_LAG;
   private static final String QUESTION = "Type yes";
-  private static final String LOG_DIRS = "kafka-log-dirs";
+  private static final String LOG_DIRS = "log-dirs 2";
   private static final Answer TIMEOUT = Answer.failed("TimeoutException: Timed out");
   private static final List<String> ALL_CHANGES =
       List.of(
@@ -70,21 +71,28 @@ class PlanScriptTest {
   @TempDir Path directory;
   private final ModelCluster cluster = new ModelCluster();
   private final ModelCluster.Topic foo = cluster.topic("foo");
-  private StandIns tools;
+  private Host tools;
 
   @BeforeEach
   void writeScript() throws Exception {
-    tools = new StandIns(directory, cluster);
-    write(
+    tools = new Host(directory, cluster);
+    tools.write(
         "script",
-        Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("foo"))).plan());
+        Comparison.resultOf(EvidenceView.shared(), Reports.of(Compared.lostTombstone("foo")))
+            .plan());
   }
 
   @Test
   void itActsOnlyWhenToldAndOnlyOnce() throws Exception {
     String before = cluster.state();
     tools.run("script", "").ends(0, "about 3.0 MiB to copy", "No cluster was asked");
-    tools.run("script", "", SERVER).ends(0, "replicas for a moment 1,3");
+    tools
+        .run("script", "", SERVER)
+        .ends(
+            0,
+            "foo-0: replicas in the order 1,3,2 instead of 2,1,3, and broker 1 leads instead of broker 2",
+            "foo-0: replicas for a moment 1,3",
+            "foo-0: replicas in the order 2,1,3 instead of 1,3,2");
     assertEquals(List.of(), cluster.changes);
     assertFalse(Files.exists(tools.file(".local")));
     execute().ends(0, "Fetching all replicas", "Comparing", "is carried out").never(QUESTION);
@@ -96,7 +104,11 @@ class PlanScriptTest {
   @Test
   void theLastComparisonUpdatesTheStateFileThatThePlanCameFrom() throws Exception {
     Path state = Files.writeString(directory.resolve("it's a.state"), "");
-    writeWith(state);
+    tools.write(
+        "script",
+        Comparison.resultOf(EvidenceView.shared(), Reports.of(Compared.lostTombstone("foo")))
+            .plan(),
+        Optional.of(state));
     execute().ends(0, "is carried out").never("The state file");
     assertEquals(
         List.of(true),
@@ -118,37 +130,20 @@ class PlanScriptTest {
             List.of(
                 Reports.finding(FindingKind.MISSING_BEGINNING, Bytes.ofUtf8("K"))
                     .withCauses(List.of())));
-    write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan());
+    tools.write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan());
     execute();
     assertEquals("reassign 1,3,2", cluster.changes.get(0));
   }
 
   @Test
   void aStateFileOfAnotherHostIsNamedAndNotCreated() throws Exception {
-    writeWith(directory.resolve("absent.state"));
+    tools.write(
+        "script",
+        Comparison.resultOf(EvidenceView.shared(), Reports.of(Compared.lostTombstone("foo")))
+            .plan(),
+        Optional.of(directory.resolve("absent.state")));
     execute().ends(0, "absent.state is not here", "is carried out");
     assertTrue(cluster.calls.stream().noneMatch(call -> call.contains("--state")));
-  }
-
-  private void writeWith(Path stateFile) throws Exception {
-    StringWriter script = new StringWriter();
-    new PlanScript(
-            Compared.TOOL, Compared.RUN, Optional.of(stateFile), RecordDecoder.NONE, List.of())
-        .render(
-            Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("foo"))).plan(),
-            script);
-    Files.writeString(tools.file("script"), script.toString());
-  }
-
-  @Test
-  void withoutLogdiffItGoesNoFurtherThanWasConfirmed() throws Exception {
-    tools.environment.put("LOGDIFF", "none");
-    tools.run("script", "", "--execute").ends(2, "usage");
-    answering("no\n").ends(1, "not confirmed", "Compaction is still paused");
-    assertEquals(ALL_CHANGES.subList(0, 3), cluster.changes);
-    answering("yes\n")
-        .ends(1, "Only your own copies can undo", "It must cover foo-0", "not confirmed");
-    assertEquals(ALL_CHANGES.subList(0, 5), cluster.changes);
   }
 
   @Test
@@ -158,37 +153,10 @@ class PlanScriptTest {
     assertEquals(ALL_CHANGES.subList(0, 3), cluster.changes);
   }
 
-  /** The number is that of the changes that are made before it stops. */
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '#',
-      value = {
-        "0 # kafka-cluster # ID:.* # ID: other # is of cluster other",
-        "0 # kafka-topics # Isr: \\S+ # Isr: 2 # has none of the brokers 1,3",
-        "3 # kafka-topics # TopicId: \\S+ # TopicId: other # the id of topic foo is other",
-        "3 # kafka-topics # Leader: 1 # Leader: 2 # the leader of foo-0 is 2",
-        "3 # kafka-topics # Isr: \\S+ # Isr: 1,2 # min.insync.replicas is 2",
-        "3 # kafka-topics # insync.replicas=2 # insync.replicas=3 # min.insync.replicas is 3",
-        "3 # kafka-topics # Replicas: 1,3,2 # Replicas: 1,3,4 # has no replica of foo-0",
-        "3 # kafka-log-dirs # \"error\":null # \"error\":\"Storage\" # is offline",
-        "4 # kafka-log-dirs # \"partitions\":\\[ # $0{\"partition\":\"foo-0\"} # has deleted its directories. Run",
-        "5 # kafka-topics # Leader: 1(.*)Isr: \\S+ # Leader: 4$1Isr: 4 # the leader of foo-0 is 4"
-      })
-  void itStopsBeforeAStepThatIsNotSafe(
-      int changes, String tool, String pattern, String other, String reason) throws Exception {
-    Runnable edit = () -> cluster.edit(tool, pattern, other);
-    if (changes == 0) {
-      edit.run();
-    }
-    cluster.events.put(changes, edit);
-    execute().ends(1, reason);
-    assertEquals(ALL_CHANGES.subList(0, changes), cluster.changes);
-  }
-
   @Test
   void noReplicaIsTakenFromABrokerThatIsDown() throws Exception {
-    cluster.refusals.put(LOG_DIRS, TIMEOUT);
-    execute().ends(1, LOG_DIRS + ".sh failed");
+    cluster.events.put(3, () -> cluster.refusals.put(LOG_DIRS, TIMEOUT));
+    execute().ends(1, "broker 2 is down");
     assertEquals(ALL_CHANGES.subList(0, 3), cluster.changes);
   }
 
@@ -214,9 +182,10 @@ class PlanScriptTest {
     assertTrue(foo.settings.entrySet().containsAll(CompactionPause.settings(lags).entrySet()));
 
     // The second plan knows nothing of foo.
-    write(
+    tools.write(
         "second",
-        Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("bar"))).plan());
+        Comparison.resultOf(EvidenceView.shared(), Reports.of(Compared.lostTombstone("bar")))
+            .plan());
     tools.run("second", "", "--execute", SERVER).ends(0, "is carried out").never("still");
     assertTrue(cluster.calls.stream().anyMatch(call -> call.contains("=bar-0 --partition=foo-0")));
     assertEquals(before, cluster.state());
@@ -243,11 +212,11 @@ class PlanScriptTest {
             List.of(),
             List.of(),
             new Premises.Question("Who was away?", List.of(), List.of("--away")));
-    write(
+    tools.write(
         "first",
         Planner.of(
             List.of(
-                Planner.resultOf(PartitionFacts.of(lostTombstone("foo"))),
+                Planner.resultOf(PartitionFacts.of(Compared.lostTombstone("foo"))),
                 Planner.resultOf(
                     PartitionFacts.of(
                         open.withBackground(open.background().withPremises(asking)))))));
@@ -259,9 +228,10 @@ class PlanScriptTest {
     assertEquals(List.of(2, 1, 3), foo.replicas);
     assertTrue(cluster.calls.stream().noneMatch(call -> call.matches("logdiff compare.*bar-0.*")));
 
-    write(
+    tools.write(
         "second",
-        Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("bar"))).plan());
+        Comparison.resultOf(EvidenceView.shared(), Reports.of(Compared.lostTombstone("bar")))
+            .plan());
     tools.run("second", "", "--execute", SERVER).ends(0, "is carried out");
     assertEquals(before, cluster.state());
   }
@@ -269,7 +239,7 @@ class PlanScriptTest {
   @Test
   void aPlanWithoutStepsFinishesEarlierRounds() throws Exception {
     String before = cluster.state();
-    write("empty", Plan.NONE);
+    tools.write("empty", Plan.NONE);
     tools.run("empty", "", "--execute", SERVER).ends(0, "There is nothing to do");
     failFirstComparison();
     tools.run("empty", "", "--execute", SERVER).ends(0, "Undoing the changes of earlier rounds");
@@ -287,14 +257,18 @@ class PlanScriptTest {
 
   private void failFirstComparison() throws Exception {
     cluster.edits.put("logdiff compare", any -> new Answer(1, "", ""));
-    execute().ends(1, "The next round is in script.next.sh", "leaders are still moved: foo-0");
+    execute()
+        .ends(
+            1,
+            "The next round is in " + tools.file("script.next.sh"),
+            "leaders are still moved: foo-0");
     assertEquals("the next round", Files.readString(tools.file("script.next.sh")));
     cluster.edits.clear();
   }
 
   @Test
   void allMissingAclsAreNamedBeforeAnyChange() throws Exception {
-    cluster.denied.addAll(List.of("Alter -", "Describe -", "AlterConfigs foo", "Read foo"));
+    cluster.denied.addAll(List.of("ALTER -", "DESCRIBE -", "ALTER_CONFIGS foo", "READ foo"));
     execute()
         .ends(
             1,
@@ -303,7 +277,7 @@ class PlanScriptTest {
             "AlterConfigs on topic foo",
             "--operation Read --topic foo");
     cluster.denied.clear();
-    cluster.denied.add("AlterConfigs -");
+    cluster.denied.add("ALTER_CONFIGS -");
     execute("--throttle", "1M").ends(1, "AlterConfigs on the cluster").never("still");
     assertEquals(List.of(), cluster.changes);
   }
@@ -318,8 +292,8 @@ class PlanScriptTest {
       foo.settings.put(replicas, "4:1,5:1");
     }
     String before = cluster.state();
-    // Two changes try the right, and two set the throttle.
-    cluster.events.put(8, () -> cluster.refusals.put(LOG_DIRS, TIMEOUT));
+    // Two changes set the throttle.
+    cluster.events.put(6, () -> cluster.refusals.put(LOG_DIRS, TIMEOUT));
     execute("--throttle", "512K").ends(1, "a replica too few", "throttle is still set");
     assertTrue(cluster.calls.stream().anyMatch(call -> call.endsWith("--io-nice 1048576")));
     assertEquals("524288", cluster.brokerSettings.get(rate));
@@ -347,8 +321,8 @@ class PlanScriptTest {
   }
 
   private void writeScriptUnderStrimzi() throws Exception {
-    PartitionReport report = lostTombstone("foo");
-    write(
+    PartitionReport report = Compared.lostTombstone("foo");
+    tools.write(
         "script",
         Comparison.resultOf(
                 EvidenceView.shared(),
@@ -380,29 +354,17 @@ class PlanScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "false|, 0, has strimzi.io/managed=false",
-    "|ResourceConflict, 0, is reconciled again",
-    "|KafkaError, 1, has not confirmed the pause of kafkatopics.kafka.strimzi.io/resource"
+    "false, '', 0, has strimzi.io/managed=false",
+    "'', ResourceConflict, 0, is reconciled again",
+    "'', KafkaError, 1, has not confirmed the pause of kafkatopics.kafka.strimzi.io/resource"
   })
-  void itWaitsOnlyForAKafkaTopicThatTheOperatorReconciles(String resource, int status, String said)
-      throws Exception {
+  void itWaitsOnlyForAKafkaTopicThatTheOperatorReconciles(
+      String managed, String reason, int status, String said) throws Exception {
     writeScriptUnderStrimzi();
     tools.environment.put("TOPIC_NAMESPACE", "kafka");
-    cluster.resourceStatus = resource;
+    cluster.managed = managed;
+    cluster.conditionReason = reason;
     execute().ends(status, said).never("needs the rights");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"cluster", "topics", "configs", "transactions", "log-dirs", "leader-election"})
-  void aMissingToolStopsItOnceAndBeforeAnyChange(String tool) throws Exception {
-    Files.delete(tools.file("bin/kafka-" + tool + ".sh"));
-    assertEquals(
-        List.of(
-            "Stopped: kafka-%s.sh is not on the PATH. Add the bin directory of Kafka to it."
-                .formatted(tool)),
-        execute().ends(1).said().lines().toList());
-    assertEquals(List.of(), cluster.changes);
   }
 
   /** One cluster refuses each reassignment, the other only one that drops a replica. */
@@ -410,8 +372,8 @@ class PlanScriptTest {
   @ValueSource(ints = {0, 3})
   void aClusterThatRefusesReassignmentsEndsAsItBegan(int changes) throws Exception {
     String before = cluster.state();
-    String call = "kafka-reassign.*--execute";
-    Answer refusal = new Answer(1, "Error reassigning partition(s):\nfoo-0: not allowed\n", "");
+    String call = "^reassign";
+    Answer refusal = new Answer(ModelCluster.REFUSED, "", "not allowed");
     if (changes == 0) {
       cluster.refusals.put(call, refusal);
     }
@@ -425,10 +387,10 @@ class PlanScriptTest {
     foo.leader = 1;
     foo.replicas = List.of(1, 2, 3);
     foo.isr.remove(2);
-    PartitionReport report = lostTombstone("foo");
+    PartitionReport report = Compared.lostTombstone("foo");
     Placement placement =
         new Placement(foo.replicas, List.of(1, 3), List.of(), 1, null, null, Set.of(), Map.of());
-    write(
+    tools.write(
         "script",
         Comparison.resultOf(
                 EvidenceView.shared(),
@@ -456,7 +418,7 @@ class PlanScriptTest {
   @Test
   void aPauseByHandStaysWhileAnotherPartitionOfItsTopicHasAnError() throws Exception {
     foo.settings.putAll(CompactionPause.settings(Map.of()));
-    cluster.edit("kafka-topics", "(.*Partition: )0(.*\n)", "$0$11$2");
+    foo.partitions = 2;
     cluster.refusals.put("logdiff compare .*foo-1", Answer.failed("damaged-batch"));
     execute().ends(1, "damaged-batch", "The pause may also protect foo-1");
     assertTrue(foo.settings.containsKey(MIN_LAG));
@@ -467,13 +429,13 @@ class PlanScriptTest {
 
   @Test
   void thePauseStaysWhileAPartitionThatThePlanLeftOutHasAnError() throws Exception {
-    cluster.edit("kafka-topics", "(.*Partition: )0(.*\n)", "$0$11$2");
+    foo.partitions = 2;
     cluster.refusals.put("logdiff compare .*foo-1", Answer.failed("lost-tombstone"));
     execute().ends(1, "lost-tombstone");
     assertTrue(foo.settings.containsKey(MIN_LAG));
 
     // The script of any other plan ends by undoing what earlier scripts have left.
-    write("other", Plan.NONE);
+    tools.write("other", Plan.NONE);
     tools.run("other", "", "--execute", SERVER).ends(1, "lost-tombstone");
     assertTrue(foo.settings.containsKey(MIN_LAG));
   }
@@ -486,10 +448,10 @@ class PlanScriptTest {
     Placement placement =
         new Placement(foo.replicas, List.of(1, 3), List.of(), 1, null, null, Set.of(), Map.of());
     PartitionReport[] reports =
-        Stream.of(lostTombstone("foo"), Compared.of("bar", 9, 0, List.of(), id -> id != 2))
+        Stream.of(Compared.lostTombstone("foo"), Compared.of("bar", 9, 0, List.of(), id -> id != 2))
             .map(each -> each.withBackground(each.background().withPlacement(placement)))
             .toArray(PartitionReport[]::new);
-    write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(reports)).plan());
+    tools.write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(reports)).plan());
     Path logDir = Files.createDirectories(tools.file("the data"));
     tools.environment.put("BROKER_LOG_DIR", logDir.toString());
     String rebuild = "Is broker 2 stopped?";
@@ -508,7 +470,7 @@ class PlanScriptTest {
   void aChangeThatItCanOnlyShowIsNamedAtTheEndOfEachRun() throws Exception {
     Finding finding =
         Reports.finding(FindingKind.UNREACHABLE_LOG_END, Bytes.ofUtf8("K")).withCauses(List.of());
-    write(
+    tools.write(
         "script",
         Comparison.resultOf(
                 EvidenceView.shared(), Reports.of(Compared.of("foo", 9, 0, List.of(finding))))
@@ -519,10 +481,10 @@ class PlanScriptTest {
   }
 
   private void writeForStoppedCluster() throws Exception {
-    PartitionReport report = lostTombstone("foo");
+    PartitionReport report = Compared.lostTombstone("foo");
     Placement offline =
         new Placement(foo.replicas, List.of(), List.of(1), -1, null, null, Set.of(), Map.of());
-    write(
+    tools.write(
         "script",
         Comparison.resultOf(
                 EvidenceView.shared(),
@@ -549,79 +511,31 @@ class PlanScriptTest {
 
   @Test
   void aRebuildThatIsLeftToTheOperatorPassesTheGateToo() throws Exception {
-    write(
+    tools.write(
         "script",
         Comparison.resultOf(
                 EvidenceView.shared(),
                 Reports.of(
-                    Compared.of("foo", 9, 0, lostTombstone("foo").findings(), id -> id == 2)))
+                    Compared.of(
+                        "foo", 9, 0, Compared.lostTombstone("foo").findings(), id -> id == 2)))
             .plan());
-    cluster.refusedOnce.put("--script-step rebuild", Answer.failed("refused"));
-    answering("yes\n".repeat(3)).ends(1, "the rebuild does not begin").never("out of the replicas");
-    execute().ends(1, "out of the replicas", "Have you done it?");
+    cluster.refusals.put("logdiff collect", Answer.failed("disk full"));
+    answering("yes\n".repeat(4)).ends(1, "is not approved").never("out of the replicas");
+    cluster.refusals.clear();
+    execute().ends(1, "broker 2 is saved in", "out of the replicas", "Have you done it?");
   }
 
   @Test
   void itNeverAsksAboutDoingNothing() throws Exception {
-    PartitionReport report = lostTombstone("foo");
+    PartitionReport report = Compared.lostTombstone("foo");
     Plan plan =
         Planner.resultOf(
                 PartitionFacts.of(report).withAboutToStart(List.of(new Broker("kafka2", 2))))
             .plan();
     assertEquals(ClusterAction.KEEP_STOPPED, plan.actions().get(0).type());
-    write("script", plan);
+    tools.write("script", plan);
     String said = execute().said();
     assertFalse(said.substring(0, said.indexOf("Step 2")).contains(QUESTION), said);
-  }
-
-  @Test
-  void theStepsAndTheSettingsAreAtTheTopAndTheRestIsAlwaysTheSame() throws Exception {
-    String script = Files.readString(tools.file("script"));
-    String top = script.substring(0, script.indexOf("\n\n"));
-    String steps = tools.run("script", "").said();
-    assertEquals(
-        found("(?m)^Step (\\d+[a-z]?: .{10})", steps),
-        found("(?m)^# +(\\d+[a-z]?: .{10})", top.replace(". ", ": ")));
-    Plan plan = Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("foo"))).plan();
-    assertEquals(
-        IntStream.range(0, plan.steps().size())
-            .boxed()
-            .flatMap(
-                i -> plan.steps().get(i).actions().stream().map(any -> Integer.toString(i + 1)))
-            .toList(),
-        found("(?m)^Step (\\d+)", steps));
-    Files.write(tools.file("sums"), found("(?m)^# +(sed .*)", top.replace("FILE", "script")));
-    assertEquals(
-        found("(?m)^# +([0-9a-f]{64})$", top),
-        found("([0-9a-f]{64})", tools.run("sums", "").ends(0, " -").said()));
-    for (String variable : found("(?m)^#     ([A-Z_]+) ", top)) {
-      assertTrue(script.contains("${" + variable + ":-"), variable);
-    }
-
-    write("empty", Plan.NONE);
-    String other = Files.readString(tools.file("empty"));
-    String line = "\n# ==== The rest is the same";
-    assertEquals(other.substring(other.indexOf(line)), script.substring(script.indexOf(line)));
-    assertTrue(script.substring(0, script.indexOf(line)).lines().count() < 150, script);
-  }
-
-  private static List<String> found(String pattern, String text) {
-    return Pattern.compile(pattern).matcher(text).results().map(each -> each.group(1)).toList();
-  }
-
-  @Test
-  void bothScriptsPassShellcheck() throws Exception {
-    assumeTrue(new ProcessBuilder("sh", "-c", "command -v shellcheck").start().waitFor() == 0);
-    StringWriter remedy = new StringWriter();
-    new RemedyScript(Compared.TOOL, Compared.RUN, Optional.empty())
-        .render(
-            Comparison.resultOf(EvidenceView.shared(), Reports.of(lostTombstone("foo"))), remedy);
-    Path file = Files.writeString(tools.file("remedy"), remedy.toString());
-    Process check =
-        new ProcessBuilder("shellcheck", file.toString(), tools.file("script").toString())
-            .redirectErrorStream(true)
-            .start();
-    assertEquals("", new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
   }
 
   private Run execute(String... options) throws Exception {
@@ -635,14 +549,109 @@ class PlanScriptTest {
     return tools.run("script", typed, "--execute", SERVER);
   }
 
-  private static PartitionReport lostTombstone(String topic) {
-    return Compared.of(topic, 9, 0, List.of(Reports.lostTombstone().withCauses(List.of())));
+  /** The number is that of the changes that are made before it stops. */
+  static Stream<Arguments> dangers() {
+    return Stream.of(
+        danger(0, cluster -> cluster.id = "other", "is of cluster other"),
+        danger(
+            0,
+            cluster -> cluster.topic("foo").isr.retainAll(Set.of(2)),
+            "has none of the brokers 1,3"),
+        danger(3, cluster -> cluster.topic("foo").id = "other", "the id of topic foo is other"),
+        danger(3, cluster -> cluster.topic("foo").leader = 2, "the leader of foo-0 is 2"),
+        danger(3, cluster -> cluster.topic("foo").isr.remove(3), "min.insync.replicas is 2"),
+        danger(
+            3,
+            cluster -> cluster.topic("foo").settings.put("min.insync.replicas", "3"),
+            "min.insync.replicas is 3"),
+        danger(
+            3,
+            cluster -> cluster.topic("foo").replicas = List.of(1, 3, 4),
+            "has no replica of foo-0"),
+        danger(3, cluster -> cluster.stopped.add(3), "broker 3 is down"),
+        danger(
+            3,
+            cluster -> cluster.shownLogDirs = was -> new Cluster.LogDirs(Map.of(), true),
+            "is offline"),
+        danger(
+            3,
+            cluster ->
+                cluster.shown =
+                    was -> new PartitionState(1, was.replicas(), was.isr(), List.of(), true),
+            "is being reassigned"),
+        danger(
+            4,
+            cluster ->
+                cluster.shownLogDirs =
+                    was -> new Cluster.LogDirs(Map.of(new TopicPartition("foo", 0), 1L), false),
+            "has deleted its directories. Run"),
+        danger(5, cluster -> cluster.topic("foo").leader = 4, "the leader of foo-0 is 4"));
   }
 
-  private void write(String name, Plan plan) throws Exception {
-    StringWriter script = new StringWriter();
-    new PlanScript(Compared.TOOL, Compared.RUN, Optional.empty(), RecordDecoder.NONE, List.of())
-        .render(plan, script);
-    Files.writeString(tools.file(name), script.toString());
+  private static Arguments danger(int changes, Consumer<ModelCluster> event, String reason) {
+    return Arguments.of(reason, changes, event);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("dangers")
+  void itStopsBeforeAStepThatIsNotSafe(String reason, int changes, Consumer<ModelCluster> event)
+      throws Exception {
+    if (changes == 0) {
+      event.accept(cluster);
+    }
+    cluster.events.put(changes, () -> event.accept(cluster));
+
+    execute().ends(1, reason);
+
+    assertEquals(ALL_CHANGES.subList(0, changes), cluster.changes);
+  }
+
+  @Test
+  void aBrokerInTheElrDoesNotLoseItsDirectory() throws Exception {
+    writeForStoppedCluster();
+    cluster.kill(2);
+    cluster.shown =
+        was -> new PartitionState(was.leader(), was.replicas(), was.isr(), List.of(2), false);
+    answering("yes\n".repeat(4)).ends(1, "in the ISR or the ELR").never("move these directories");
+  }
+
+  @Test
+  void theLogHasTheUserAndEachChangeAndALongWaitShowsItsProgress() throws Exception {
+    cluster.events.put(5, () -> foo.isr.remove(2));
+    execute()
+        .ends(
+            1,
+            "Still waiting after 1",
+            "0 of 1 replica is in the ISR. Broker 2 has 1.0 KiB",
+            "waited 60 seconds");
+    foo.isr.add(2);
+    String said = execute().ends(0).said();
+
+    Path log = Path.of(said.replaceFirst("(?s).*The log of this run is in (.*)\\.\n", "$1"));
+    List<String> lines = Files.readAllLines(log);
+    assertTrue(
+        lines.stream().allMatch(line -> line.matches("\\d{4}-\\d\\d-\\d\\dT\\S+Z [a-z ]+: .*")),
+        lines::toString);
+    assertTrue(
+        lines.getFirst().contains(" start: " + System.getProperty("user.name") + "@"),
+        lines.getFirst());
+    assertEquals(
+        ALL_CHANGES.size(), lines.stream().filter(line -> line.contains(" change: ")).count());
+    assertEquals(
+        List.of("status 1", "status 0"),
+        lines.stream()
+            .filter(line -> line.contains(" end: "))
+            .map(line -> line.replaceFirst(".* end: ", ""))
+            .toList());
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(log)));
+  }
+
+  @Test
+  void aDamagedStateIsRefusedBeforeAnyChange() throws Exception {
+    tools.environment.put("STATE_DIR", Files.createDirectory(tools.file("state")).toString());
+    Files.writeString(tools.file("state/order"), "foo 0\n");
+    execute().ends(1, "state/order is damaged");
+    assertEquals(List.of(), cluster.changes);
+    assertFalse(Files.exists(tools.file("state/lock")));
   }
 }

@@ -1,15 +1,16 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.evidence.config.CompactionPause;
-import org.logdiff.cli.compare.script.ModelCluster.Answer;
-import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.repair.Host.Run;
+import org.logdiff.repair.ModelCluster.Answer;
 import org.logdiff.samples.Effort;
 
 /** The saves and the pause around a marker that is written by hand. */
@@ -46,7 +47,7 @@ class PrecautionsScriptTest {
     incident.log.reassign(List.of(2, 1, 3));
     plan();
     incident.cluster.refusals.put("logdiff compare", Answer.of(""));
-    openTransactionAt("12");
+    openTransactionAt(12);
   }
 
   @AfterEach
@@ -90,11 +91,11 @@ class PrecautionsScriptTest {
 
   @Test
   void aMarkerByHandCountsOnlyIfTheLsoHasMoved() throws Exception {
-    openTransactionAt("3");
+    openTransactionAt(3);
     execute(3).ends(1, "still holds the LSO at offset 3", "stays paused").never(CONFIRMATION);
-    incident.cluster.refusals.put("describe-producers", Answer.failed("Timed out"));
+    incident.cluster.refusals.put("^producers", Answer.failed("Timed out"));
     execute(1).ends(1, "cannot see the open transactions");
-    openTransactionAt("12");
+    openTransactionAt(12);
     execute(2).ends(0, BY_HAND, "is carried out");
   }
 
@@ -102,14 +103,9 @@ class PrecautionsScriptTest {
     incident.compare("--state=" + incident.tools.file("state"));
   }
 
-  private void openTransactionAt(String offset) {
-    incident.cluster.refusals.put(
-        "describe-producers",
-        Answer.of(
-            "ProducerId\tProducerEpoch\tLatestCoordinatorEpoch\tLastSequence\tLastTimestamp\tCurrentTransactionStartOffset\t\n"
-                + "6 \t0 \t-1 \t0 \t1000 \tNone \t\n7 \t0 \t-1 \t0 \t1000 \t"
-                + offset
-                + " \t\n"));
+  private void openTransactionAt(long offset) {
+    incident.cluster.refusals.remove("^producers");
+    incident.cluster.firstOpenOffset = OptionalLong.of(offset);
   }
 
   /** The content of the files of all runs that have this name. */

@@ -1,11 +1,11 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.cli.Released;
-import org.logdiff.cli.writer.Message;
+import org.logdiff.cli.row.Message;
 import org.logdiff.samples.Effort;
 
 /**
@@ -38,7 +38,7 @@ class ReleasedRepairTest {
 
   @TempDir Path directory;
   private MockIncident incident;
-  private StandIns tools;
+  private Host tools;
   private String before;
 
   private void unpack(String repair) throws Exception {
@@ -108,7 +108,7 @@ class ReleasedRepairTest {
   }
 
   @Test
-  void anApprovedWriteGoesOnWithoutAnotherApproval() throws Exception {
+  void todaysScriptFinishesAnApprovedWriteWithoutAnotherApproval() throws Exception {
     unpack("0d9cb169/write");
     // The records have the offsets and the timestamps that the journal has noted.
     List<String> keys = incident.disputed;
@@ -117,14 +117,16 @@ class ReleasedRepairTest {
     write(keys.subList(2, keys.size()), null, 1_798_872_216_702L);
     assertFalse(incident.isRight());
 
-    tools.run("script", "", "--execute", SERVER).ends(0, "is carried out");
-    assertRepaired();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"0d9cb169", "3548fc2f"})
-  void anApprovedRebuildGoesOnWithoutAnotherApproval(String release) throws Exception {
-    interruptRebuild(release);
+    incident.compare();
+    tools
+        .run(
+            "script",
+            "",
+            "--execute",
+            "--write-keys",
+            fileEndingIn("values.jsonl").toString(),
+            SERVER)
+        .ends(0, "is written again");
     tools.run("script", "", "--execute", SERVER).ends(0, "is carried out");
     assertRepaired();
   }
@@ -163,25 +165,6 @@ class ReleasedRepairTest {
     Path today = Path.of(said.replaceFirst("(?s).*?this change is in (\\S+).*", "$1"));
     assertEquals(Files.readString(change), Files.readString(today));
     assertTrue(incident.isRight());
-  }
-
-  @Test
-  void theScriptOfRelease060IsRefusedAndANewOneFinishes() throws Exception {
-    interruptWrite();
-    long endOffset = incident.log.endOffset();
-    tools.run("script", "", "--execute", SERVER).ends(1, "Compare again to make a new script");
-    // Before it calls logdiff, the script only restores the record that it had overwritten.
-    assertEquals(endOffset + 1, incident.log.endOffset());
-
-    incident.compare();
-    String table = tools.file("table.csv").toString();
-    String saved = tools.file(SAVED).toString();
-    tools
-        .run(
-            "script", "approve\n", "--execute", "--write-keys", saved, "--decisions", table, SERVER)
-        .ends(0);
-    tools.run("script", "", "--execute", SERVER).ends(0, "is carried out");
-    assertRepaired();
   }
 
   @Test

@@ -1,9 +1,9 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class RepairChapterTest {
 
   @TempDir Path directory;
   private MockIncident incident;
-  private StandIns tools;
+  private Host tools;
 
   @BeforeEach
   void missTombstones() throws Exception {

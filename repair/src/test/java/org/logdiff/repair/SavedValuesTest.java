@@ -1,19 +1,17 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,14 +24,10 @@ import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Premises;
 import org.logdiff.brokers.mock.ProtocolMock;
-import org.logdiff.cli.ProduceProgram;
-import org.logdiff.cli.Program;
 import org.logdiff.cli.Reports;
-import org.logdiff.cli.TestConsole;
-import org.logdiff.cli.compare.script.ModelCluster.Answer;
-import org.logdiff.cli.compare.script.StandIns.Run;
-import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.repair.Host.Run;
+import org.logdiff.repair.ModelCluster.Answer;
 import org.logdiff.samples.Effort;
 
 /**
@@ -51,7 +45,7 @@ class SavedValuesTest {
   private final ModelCluster cluster = new ModelCluster();
   private ProtocolMock brokers;
   private ProtocolMock.Partition log;
-  private StandIns tools;
+  private Host tools;
 
   @BeforeEach
   void writeScript() throws Exception {
@@ -64,7 +58,7 @@ class SavedValuesTest {
     log.append("deleted", null);
     cluster.topic("foo");
     cluster.logdiff = this::runLogdiff;
-    tools = new StandIns(directory, cluster);
+    tools = new Host(directory, cluster);
     tools.environment.put(
         "BACKUP_DIR", Files.createDirectory(directory.resolve("the backups")).toString());
 
@@ -72,10 +66,7 @@ class SavedValuesTest {
         Compared.of("foo", 9, 0, List.of(Reports.lostTombstone().withCauses(List.of())));
     Premises stated = new Premises(List.of("only broker 2 was away"), List.of(), null);
     report = report.withBackground(report.background().withPremises(stated));
-    StringWriter script = new StringWriter();
-    new PlanScript(Compared.TOOL, Compared.RUN, Optional.empty(), RecordDecoder.NONE, List.of())
-        .render(Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan(), script);
-    Files.writeString(tools.file("script"), script.toString());
+    tools.write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan());
   }
 
   @AfterEach
@@ -85,8 +76,7 @@ class SavedValuesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void theProgramInTheManualProducesTheLatestCommittedValues(boolean hasOpenTransaction)
-      throws Exception {
+  void theLatestCommittedValuesAreSaved(boolean hasOpenTransaction) throws Exception {
     log.appendInTransaction(5, "aborted", "never");
     log.appendMarker(5, false);
     if (hasOpenTransaction) {
@@ -100,8 +90,7 @@ class SavedValuesTest {
     }
     assertTrue(cluster.changes.contains(REBUILD));
     assertEquals(1, calls("collect --whole"));
-    assertEquals(
-        List.of(record("only-here", AWKWARD), record("changed", "new")), produced(savedFile()));
+    assertEquals(List.of("only-here " + AWKWARD, "changed new"), records(savedFile()));
   }
 
   @Test
@@ -137,10 +126,10 @@ class SavedValuesTest {
   }
 
   @Test
-  void withoutAFolderForTheBackupTheOperatorIsAsked() throws Exception {
+  void withoutAFolderForTheBackupItStops() throws Exception {
     tools.environment.put("BACKUP_DIR", directory.resolve("absent").toString());
-    cluster.refusals.put("logdiff export", Answer.failed("there is no backup"));
-    execute("yes\n").ends(1, BY_HAND);
+    execute("yes\n").ends(1, "Set BACKUP_DIR");
+    assertFalse(cluster.changes.contains(REBUILD));
     assertEquals(0, calls("export"));
   }
 
@@ -148,12 +137,7 @@ class SavedValuesTest {
     if (!List.of("collect", "export").contains(arguments.get(0))) {
       return Answer.of("");
     }
-    TestConsole test = TestConsole.pipe();
-    String[] forMock =
-        arguments.stream()
-            .map(word -> word.replace(SERVER, brokers.address()))
-            .toArray(String[]::new);
-    return new Answer(Program.run(test.console, forMock), test.out(), test.err());
+    return Answer.ofLogdiff(arguments, brokers, Map.of());
   }
 
   private Run execute(String typed) throws Exception {
@@ -173,19 +157,10 @@ class SavedValuesTest {
     }
   }
 
-  private List<String> produced(Path values) throws Exception {
-    try (ProduceProgram program = new ProduceProgram(directory)) {
-      return program.run(values, null, Map.of("cleanup.policy", "compact"), List.of()).stream()
-          .map(each -> record(new String(each.key(), UTF_8), new String(each.value(), UTF_8)))
-          .toList();
-    }
-  }
-
-  private static String record(String key, String value) {
-    HexFormat hex = HexFormat.of();
-    return "foo-0 "
-        + hex.formatHex(key.getBytes(UTF_8))
-        + " "
-        + hex.formatHex(value.getBytes(UTF_8));
+  private static List<String> records(Path values) throws IOException {
+    return new ObjectMapper()
+        .readerFor(JsonNode.class).<JsonNode>readValues(values.toFile()).readAll().stream()
+            .map(line -> line.at("/key").asText() + " " + line.at("/value").asText())
+            .toList();
   }
 }

@@ -1,15 +1,12 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
-import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.Reports;
-import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 
@@ -38,17 +34,14 @@ class SecondFailureTest {
   private final ModelCluster cluster = new ModelCluster();
   private final ModelCluster.Topic foo = cluster.topic("foo");
   private final String before = cluster.state();
-  private StandIns tools;
+  private Host tools;
 
   @BeforeEach
   void writeScript() throws Exception {
-    tools = new StandIns(directory, cluster);
+    tools = new Host(directory, cluster);
     PartitionReport report =
         Compared.of("foo", 9, 0, List.of(Reports.lostTombstone().withCauses(List.of())));
-    StringWriter script = new StringWriter();
-    new PlanScript(Compared.TOOL, Compared.RUN, Optional.empty(), RecordDecoder.NONE, List.of())
-        .render(Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan(), script);
-    Files.writeString(tools.file("script"), script.toString());
+    tools.write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(report)).plan());
   }
 
   /**
@@ -68,7 +61,7 @@ class SecondFailureTest {
   @MethodSource("failures")
   void writesGoOnAndAllReplicasComeBack(int change, int broker) throws Exception {
     cluster.events.put(change, () -> cluster.kill(broker));
-    execute().never("Unknown broker id");
+    execute();
     assertEquals(2, foo.isr.size());
 
     cluster.start(broker);
@@ -76,44 +69,6 @@ class SecondFailureTest {
     assertEquals(before, cluster.state());
     assertEquals(1, foo.copiedLeaders.size());
     assertFalse(foo.copiedLeaders.contains(2));
-  }
-
-  private void killBroker1Unfenced() {
-    cluster.events.put(
-        TAKEN_OUT,
-        () -> {
-          cluster.kill(1);
-          cluster.refusedOnce.put(
-              "kafka-reassign.*--execute",
-              ModelCluster.Answer.failed(
-                  "TimeoutException: Timed out waiting for a node assignment."));
-          // Until the broker is fenced, it seems to be in the ISR.
-          cluster.edits.put(
-              "kafka-topics",
-              was ->
-                  cluster.refusedOnce.isEmpty()
-                      ? was
-                      : ModelCluster.Answer.of(
-                          was.out()
-                              .replace("Isr: 3", "Isr: 1,3")
-                              .replace("Leader: 3", "Leader: 1")));
-        });
-  }
-
-  @Test
-  void noListIsSentWhileAWrongReplicaMayBeAboutToLead() throws Exception {
-    Path script = tools.file("script");
-    Files.writeString(script, Files.readString(script).replace("foo 0 1,3 ", "foo 0 1 "));
-    killBroker1Unfenced();
-    execute().ends(1, "Run this again now");
-    assertFalse(foo.replicas.contains(2));
-  }
-
-  @Test
-  void aDeathThatOnlyTheToolMeetsNeedsNoSecondRun() throws Exception {
-    killBroker1Unfenced();
-    execute().ends(1, "Writes with acks=all fail in foo-0", "Writes are accepted again");
-    assertEquals(List.of(3), List.copyOf(foo.copiedLeaders));
   }
 
   @ParameterizedTest
@@ -144,8 +99,7 @@ class SecondFailureTest {
 
   @Test
   void aReplicaThatIsNoSourceIsNotCopied() throws Exception {
-    Path script = tools.file("script");
-    Files.writeString(script, Files.readString(script).replace("foo 0 1,3 ", "foo 0 1 "));
+    tools.replan("script", ": [1, 3]", ": [1]");
     cluster.events.put(TAKEN_OUT, () -> cluster.kill(1));
     execute().ends(1, "no correct replica of foo-0 is in the ISR", "Writes with acks=all fail");
 
@@ -168,12 +122,46 @@ class SecondFailureTest {
   }
 
   private void interruptWithoutBroker1() throws Exception {
-    cluster.events.put(TAKEN_OUT, () -> cluster.kill(1));
-    cluster.refusedOnce.put("KeyWriter.* reassign", ModelCluster.Answer.failed("Timed out"));
-    execute().ends(1, "Writes with acks=all fail", "without that broker");
+    cluster.events.put(
+        TAKEN_OUT,
+        () -> {
+          cluster.kill(1);
+          cluster.refusedOnce.put("^reassign 1,3,2", ModelCluster.Answer.failed("Timed out"));
+        });
+    execute().ends(1, "Writes with acks=all fail", "a replica too few");
   }
 
-  private StandIns.Run execute() throws Exception {
+  private Host.Run execute() throws Exception {
     return tools.run("script", "", "--execute", SERVER);
+  }
+
+  /** Until the controller fences it, a dead broker seems to lead. */
+  private void killBroker1Unfenced() {
+    cluster.events.put(TAKEN_OUT, () -> cluster.stopped.add(1));
+    cluster.whileSleeping =
+        () -> {
+          if (cluster.stopped.contains(1)) {
+            cluster.kill(1);
+          }
+        };
+  }
+
+  @Test
+  void noListIsSentWhileAWrongReplicaMayBeAboutToLead() throws Exception {
+    tools.replan("script", ": [1, 3]", ": [1]");
+    killBroker1Unfenced();
+
+    execute().ends(1, "answers, or has left it", "no correct replica of foo-0 is in the ISR");
+
+    assertFalse(foo.replicas.contains(2));
+  }
+
+  @Test
+  void theReplicaComesBackAtOnceIfAllOthersAreSources() throws Exception {
+    killBroker1Unfenced();
+
+    execute().ends(1).never("answers, or has left it");
+
+    assertEquals(List.of(1, 3, 2), foo.replicas);
   }
 }

@@ -1,9 +1,9 @@
-package org.logdiff.cli.compare.script;
+package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.compare.script.StandIns.SERVER;
+import static org.logdiff.repair.Host.SERVER;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.cli.compare.script.StandIns.Run;
+import org.logdiff.repair.Host.Run;
 import org.logdiff.samples.Effort;
 
 /** A false statement has deleted keys that should all exist. */
@@ -127,7 +127,7 @@ class WayBackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--plan", "--json=-", "--plan-script=-", "--remedy-script=-"})
+  @ValueSource(strings = {"--plan", "--json=-"})
   void eachPrintedComparisonRepeatsTheStatements(String output) {
     String plan =
         incident
@@ -157,7 +157,7 @@ class WayBackTest {
         List.of(true),
         incident.cluster.calls.stream()
             .filter(call -> call.contains("--require-all-replicas"))
-            .map(call -> call.contains("--away 2 --no-unclean-election"))
+            .map(call -> call.contains("--away=2 --no-unclean-election"))
             .toList());
   }
 

@@ -33,7 +33,7 @@ public final class RecordedCluster {
     }
   }
 
-  static String key(int order) {
+  public static String key(int order) {
     return "{\"order_id\":%d,\"day\":\"2026-02-23\"}".formatted(order);
   }
 }

@@ -14,11 +14,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +39,6 @@ import org.logdiff.cli.Released;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.WatchedCluster;
 import org.logdiff.cli.output.json.Names;
-import org.logdiff.cli.step.ScriptStep;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.live.state.ClusterState;
 import org.logdiff.live.state.StateFile;
@@ -66,83 +63,66 @@ class ReleasedTest {
   private static final Map<String, String> CORRECTED_SEVERITIES =
       Map.of("disputed-value warning", "disputed-value error");
 
-  /** The files of all releases that match. An early release lacks what came with a later one. */
-  private static List<Path> recorded(String glob) throws IOException {
-    Path folder = Released.folder();
-    PathMatcher matcher = folder.getFileSystem().getPathMatcher("glob:????????/" + glob);
-    try (Stream<Path> all = Files.walk(folder)) {
-      return all.filter(file -> matcher.matches(folder.relativize(file))).sorted().toList();
-    }
-  }
-
   static List<Path> releases() throws IOException {
-    return recorded("options.txt").stream().map(Path::getParent).toList();
+    return Released.all("options.txt").stream().map(Path::getParent).toList();
   }
 
   static List<Path> documentsWithSchema() throws IOException {
-    return recorded(
+    return Released.all(
         "{evidence*,export,ticket,incident,check,risk,clean,cleaners,transactions,inspection,start,producer,usage,key,record,records-export,salvage,survey,topic-export,outages,fleet/clusters/*}.json*");
   }
 
   static List<Path> outputsOfCommands() throws IOException {
-    return recorded(
+    return Released.all(
         "{evidence*,incident,check,risk,clean,cleaners,transactions,inspection,start,producer,verification,pages,usage,key,records-export,salvage,survey,topic-export}.json*");
   }
 
   static List<Path> schemas() throws IOException {
-    return recorded("*.schema.json");
+    return Released.all("*.schema.json");
   }
 
   static List<Path> evidence() throws IOException {
-    return recorded("{evidence*,export,ticket,incident}.json");
+    return Released.all("{evidence*,export,ticket,incident}.json");
   }
 
   static List<Path> reportsOnCopies() throws IOException {
-    return recorded("{running,structured}/{evidence,incident}.json");
+    return Released.all("{running,structured}/{evidence,incident}.json");
   }
 
   static List<Path> copiesOfRunningBrokers() throws IOException {
-    return recorded("running/copies");
-  }
-
-  static List<Path> tablesWithStructuredKeys() throws IOException {
-    return recorded("structured/table.csv");
-  }
-
-  static List<Path> disputedKeys() throws IOException {
-    return recorded("disputed-keys.jsonl");
+    return Released.all("running/copies");
   }
 
   static List<Path> savedTransactions() throws IOException {
-    return recorded("saves/transaction/foo-0.1000-2.jsonl");
+    return Released.all("saves/transaction/foo-0.1000-2.jsonl");
   }
 
   static List<Path> savedTails() throws IOException {
-    return recorded("saves/tails/foo-0");
+    return Released.all("saves/tails/foo-0");
   }
 
   static List<Path> slimCopies() throws IOException {
-    return recorded("slim");
+    return Released.all("slim");
   }
 
   static List<Path> slimCopiesWithTextLogs() throws IOException {
-    return recorded("slim-with-logs");
+    return Released.all("slim-with-logs");
   }
 
   static List<Path> fetches() throws IOException {
-    return recorded("fetched");
+    return Released.all("fetched");
   }
 
   static List<Path> fleets() throws IOException {
-    return recorded("fleet");
+    return Released.all("fleet");
   }
 
   static List<Path> metrics() throws IOException {
-    return recorded("metrics.prom");
+    return Released.all("metrics.prom");
   }
 
   static List<Path> stateFiles() throws IOException {
-    return recorded("{cluster,watch/orders}.state");
+    return Released.all("{cluster,watch/orders}.state");
   }
 
   static List<Arguments> samplesOfReleases() throws IOException {
@@ -290,48 +270,6 @@ class ReleasedTest {
     assertTrue(said.contains("its files changed while logdiff collect read them"), said);
   }
 
-  /** Owners can take days to answer, and logdiff may be upgraded in that time. */
-  @ParameterizedTest
-  @MethodSource("tablesWithStructuredKeys")
-  void aFilledTableDecidesStructuredKeys(Path table, @TempDir Path work) throws IOException {
-    String filled =
-        Files.readString(table)
-            .replace(",,delete,orders,0,", ",keep 0,delete,orders,0,")
-            .replace(",,delete,orders,1,", ",delete,delete,orders,1,")
-            .replace(",,,orders,", ",keep,,orders,");
-    assertTrue(filled.contains(",key.order_id,key.day,"), filled);
-    Files.copy(table.resolveSibling("saved.jsonl"), work.resolve("saved.jsonl"));
-    Files.writeString(work.resolve("scope"), "orders 0 5 - 1 0 -\norders 1 6 - 1 0 -\n");
-    decide(table, work, "--answer=" + Files.writeString(work.resolve("filled.csv"), filled));
-    decide(table, work, "--approve=" + Files.readString(work.resolve("unapproved")));
-
-    List<String> decided = new ArrayList<>();
-    for (String line : Files.readAllLines(work.resolve("decided"))) {
-      String[] row = line.split("\t");
-      decided.add(
-          row[4]
-              + " "
-              + (row.length == 6
-                  ? row[5]
-                  : new String(Base64.getDecoder().decode(row[6]), StandardCharsets.UTF_8)));
-    }
-    assertEquals(
-        List.of(RecordedCluster.key(0) + " saved", RecordedCluster.key(1) + " delete"), decided);
-  }
-
-  private static void decide(Path table, Path work, String option) {
-    succeeding(
-        ScriptStep.OPTION,
-        "decide",
-        "--saved=" + work.resolve("saved.jsonl"),
-        "--work=" + work,
-        "--store=" + work.resolve("store"),
-        "--writes=all",
-        "--copies=" + table.resolveSibling("copies"),
-        "--keys=" + table.resolveSibling("keys"),
-        option);
-  }
-
   @Test
   void anotherJudgementOfAnOlderDocumentIsUndetermined(@TempDir Path folder) throws IOException {
     JsonNode document = MAPPER.readTree(Released.file("96e1a64a/evidence.json").toFile());
@@ -400,31 +338,6 @@ class ReleasedTest {
     assertNotEquals(withoutLogs.findValues("right"), ofCopies.findValues("right"));
     for (String field : List.of("fingerprint", "wrong", "right")) {
       assertEquals(ofOriginals.findValues(field), ofCopies.findValues(field), field);
-    }
-  }
-
-  /** After a rebuild, such a file can be the only place that still has a value. */
-  @ParameterizedTest
-  @MethodSource("disputedKeys")
-  void savedValuesCanBePutBack(Path file, @TempDir Path work) throws IOException {
-    Path saved = Files.copy(file, work.resolve("saved.jsonl"));
-    Files.writeString(work.resolve("scope"), "foo 0 1000000 - 1 0 -\n");
-    for (JsonNode line : documents(Files.readString(file))) {
-      String key = line.at("/key/text").asText();
-      String value = line.path("replicas").findValuesAsText("text").get(0);
-      succeeding(
-          ScriptStep.OPTION,
-          "decide",
-          "--saved=" + saved,
-          "--work=" + work,
-          "--store=" + work.resolve("store"),
-          "--writes=all",
-          "--no-copies",
-          "--put-back=" + key);
-      String[] row = Files.readString(work.resolve("decided")).split("\t");
-      assertEquals(
-          List.of(key, value),
-          List.of(row[4], new String(Base64.getDecoder().decode(row[6]), StandardCharsets.UTF_8)));
     }
   }
 
@@ -621,7 +534,7 @@ class ReleasedTest {
 
   @Test
   void noFileNamesTheTemporaryFolderInWhichItWasRecorded() throws IOException {
-    for (Path file : recorded("**").stream().filter(Files::isRegularFile).toList()) {
+    for (Path file : Released.all("**").stream().filter(Files::isRegularFile).toList()) {
       try (InputStream stored = Files.newInputStream(file);
           InputStream in =
               file.toString().endsWith(".zst") ? new ZstdInputStream(stored) : stored) {

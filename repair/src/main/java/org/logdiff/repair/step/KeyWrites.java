@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.advice.repair.BadInput;
 import org.logdiff.cli.compare.script.RepairPlan;
@@ -221,7 +222,9 @@ record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
     run.operator.say(
         "This script rebuilds from a replica that is right, or else writes the keys. Run it instead of the remaining steps: "
             + run.command(
-                run.arguments.answers().stream().map(answer -> "--decisions=" + answer).toList()));
+                run.arguments.answers().stream()
+                    .flatMap(answer -> Stream.of("--decisions", answer))
+                    .toList()));
     run.operator.noteOmission();
   }
 

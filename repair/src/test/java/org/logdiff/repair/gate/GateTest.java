@@ -1,9 +1,9 @@
-package org.logdiff.cli.step;
+package org.logdiff.repair.gate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.step.SavedTopic.assertSays;
+import static org.logdiff.repair.gate.SavedTopic.assertSays;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,19 +11,30 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.analysis.advice.repair.Copies;
 import org.logdiff.analysis.advice.repair.DisputedKey;
+import org.logdiff.analysis.advice.repair.RepairScope;
+import org.logdiff.analysis.advice.repair.Route;
+import org.logdiff.analysis.advice.repair.Ruling;
 import org.logdiff.cli.Golden;
+import org.logdiff.cli.decide.SavedFile;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.repair.cluster.PartitionState;
+import org.logdiff.repair.cluster.TopicState;
 
 /**
  * An inference only proposes, an answer is tested, and a contradiction leaves the key undecided.
@@ -75,12 +86,11 @@ class GateTest {
     assertSays(
         topic.answer(0, filled(blank, key -> LIVE.contains(key) || key.equals("one"))),
         "contradicts the likelier history");
-    topic.step(0, "decide", "--approve=0123456789ab");
+    topic.decide(0, "--approve=0123456789ab");
     assertTrue(topic.needsApproval());
     topic.answer(0, blank);
-    topic.step(
+    topic.decide(
         0,
-        "decide",
         "--approve=0123456789ab",
         "--answer=" + Files.writeString(folder.resolve("true.csv"), filled(blank, LIVE::contains)));
     assertTrue(topic.needsApproval());
@@ -156,14 +166,14 @@ class GateTest {
   void aCodeApprovesOnlyItsOwnDecisionsAndLastsWhileProducersWrite() throws IOException {
     save();
     topic.answer(0, LIST.formatted("one"));
-    String approval = "--approve=" + Files.readString(folder.resolve("unapproved"));
+    String approval = "--approve=" + topic.gate.passage.code();
     topic.answer(0, LIST.formatted("two"));
-    topic.step(0, "decide", approval);
+    topic.decide(0, approval);
     assertTrue(topic.needsApproval());
     topic.log.append("two", "created again");
     topic.fetch();
     topic.answer(0, LIST.formatted("one"));
-    topic.step(0, "decide", approval);
+    topic.decide(0, approval);
     assertFalse(topic.needsApproval());
     assertEquals(Map.of("one", VALUE), topic.decided());
   }
@@ -175,20 +185,20 @@ class GateTest {
     topic.answer(0, oldTable("keep", "delete"));
     topic.decided();
     topic.add(oldTable("delete", "delete"));
-    String code = Files.readString(folder.resolve("unapproved"));
+    String code = topic.gate.passage.code();
     String[] approved = {"--answer=" + folder.resolve("foo.txt"), "--approve=" + code};
     Path file = folder.resolve("saved.change-" + code + ".csv");
     String reviewed = Files.readString(file);
     if (wasUsed) {
-      topic.step(0, "decide", approved);
+      topic.decide(0, approved);
       assertFalse(topic.needsApproval());
-      assertSays(topic.step(0, "decide", approved), file.toString());
+      assertSays(topic.decide(0, approved), file.toString());
       assertFalse(topic.needsApproval());
     }
-    topic.step(0, "decide", "--put-back=two");
+    topic.decide(0, "--put-back=two");
     assertEquals(Map.of("two", VALUE), topic.decided());
 
-    topic.step(0, "decide", approved);
+    topic.decide(0, approved);
     assertTrue(topic.needsApproval());
     assertEquals(reviewed, Files.readString(file));
     assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
@@ -201,7 +211,7 @@ class GateTest {
     topic.decided();
     Path store = folder.resolve("store");
     Files.write(store, Arrays.copyOf(Files.readAllBytes(store), 8));
-    topic.step(0, "decide");
+    topic.decide(0);
     assertFalse(topic.needsApproval());
     assertEquals(Map.of("one", VALUE, "two", "delete"), topic.decided());
   }
@@ -211,7 +221,7 @@ class GateTest {
     save();
     assertSays(topic.answer(0, oldTable("keep", "delete")), "1 tombstone and 1 value");
     topic.decided();
-    assertSays(topic.step(0, "decide"), "1 tombstone and 1 value");
+    assertSays(topic.decide(0), "1 tombstone and 1 value");
     topic.log.append("one", VALUE);
     topic.log.append("two", null);
     topic.fetch();
@@ -225,8 +235,8 @@ class GateTest {
   void anOfferIsShownAndReleasesNothing() throws IOException {
     save();
     topic.prove(1);
-    topic.writes = "offered";
-    assertSays(topic.step(0, "decide"), "2 tombstones", ".change-");
+    topic.gate.writes = KeyGate.Writes.OFFERED;
+    assertSays(topic.decide(0), "2 tombstones", ".change-");
     assertFalse(Files.exists(folder.resolve("decided")));
     assertFalse(Files.exists(folder.resolve("store")));
   }
@@ -234,9 +244,8 @@ class GateTest {
   @Test
   void atATerminalEvenACheckedAnswerIsApprovedFirst() throws IOException {
     save();
-    topic.step(
+    topic.decide(
         0,
-        "decide",
         "--attended",
         "--answer=" + Files.writeString(folder.resolve("foo.txt"), LIST.formatted("")));
     assertTrue(topic.needsApproval());
@@ -251,16 +260,23 @@ class GateTest {
         "would change what is decided");
     Path lists = Files.createDirectory(folder.resolve("lists"));
     Path list = Files.writeString(lists.resolve("fo.txt"), LIST.formatted(""));
-    assertSays(topic.step(1, "decide", "--answer=foo=" + list, "--answer=" + lists), "No file in");
+    assertSays(topic.decide(1, "--answer=foo=" + list, "--answer=" + lists), "No file in");
     Files.copy(list, lists.resolve("foo.txt"));
-    assertSays(topic.step(0, "decide", "--answer=" + lists), "are not read", list.toString());
+    assertSays(topic.decide(0, "--answer=" + lists), "are not read", list.toString());
   }
 
   @Test
   void aCorrectReplicaThatMayHaveLostValuesDecidesNoWrite() throws IOException {
     save();
-    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 1 1:1:2:true:PER_KEY::\n");
-    assertSays(topic.step(0, "decide"), "2 keys are undecided");
+    topic.gate.include(
+        "foo",
+        0,
+        11,
+        Set.of(1),
+        1,
+        plan(Set.of(1), Set.of(1), Set.of(2), RepairScope.Basis.PER_KEY),
+        null);
+    assertSays(topic.decide(0), "2 keys are undecided");
     assertEquals(Map.of(), topic.decided());
     topic.add(LIST.formatted(""));
     assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
@@ -269,7 +285,14 @@ class GateTest {
   @Test
   void aListedKeyThatSuchAReplicaLacksContradictsNoProof() throws IOException {
     save();
-    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 1 1:1:2:true:PER_KEY::\n");
+    topic.gate.include(
+        "foo",
+        0,
+        11,
+        Set.of(1),
+        1,
+        plan(Set.of(1), Set.of(1), Set.of(2), RepairScope.Basis.PER_KEY),
+        null);
     assertSays(topic.answer(0, LIST.formatted("one\n")), "outdated or was aborted");
     assertFalse(topic.decided().containsKey("one"));
   }
@@ -279,19 +302,17 @@ class GateTest {
     save();
     topic.log.append("two", "created again");
     topic.fetch();
-    Files.writeString(folder.resolve("topics"), "foo id 1 ,\n");
-    Files.writeString(folder.resolve("today"), "foo 0 2\n");
     String row = "foo\t0\t11\t-\t%s\tdelete";
     Files.write(
         folder.resolve("rows"), Stream.of("one", "two", "a", "gone").map(row::formatted).toList());
     assertSays(
-        topic.step(1, "tombstones", "--decided-by=comparison"),
+        checkTombstones(1, Ruling.Ground.COMPARISON),
         "For 1 key",
         "the backup contradicts the plan",
         "foo-0 a");
     assertFalse(Files.exists(folder.resolve("released")));
     assertSays(
-        topic.step(0, "tombstones", "--decided-by=candidates"),
+        checkTombstones(0, Ruling.Ground.CANDIDATES),
         "one: consumers get the value of offset 1 today",
         "No tombstone is written for 1 key that no replica has");
     assertEquals(
@@ -304,9 +325,15 @@ class GateTest {
     save();
     topic.answer(0, LIST.formatted("one"));
     String list = folder.resolve("foo.txt").toString();
-    assertSays(topic.step(1, "decide", "--answer=" + list, "--answer=foo=" + list), "two lists");
-    assertSays(topic.step(1, "decide", "--answer=" + list, "--answer=fo=" + list), "no key of fo ");
-    assertSays(topic.step(1, "select", "--only=foo", "--only=fo"), "--only names fo,");
+    assertSays(topic.decide(1, "--answer=" + list, "--answer=foo=" + list), "two lists");
+    assertSays(topic.decide(1, "--answer=" + list, "--answer=fo=" + list), "no key of fo ");
+    assertSays(
+        GateRun.said(
+            1,
+            out ->
+                SavedSummary.of(new SavedFile(topic.saved))
+                    .select(List.of("foo", "fo"), List.of(), topic.saved, out)),
+        "--only names fo,");
     assertSays(topic.add(LIST.formatted("")), "reverses an earlier answer");
     assertTrue(topic.needsApproval());
   }
@@ -361,11 +388,11 @@ class GateTest {
   void aKeyThatWasCreatedAgainContradictsNothingAndEachKeyHasItsRow() throws IOException {
     save();
     topic.editSaved("\"outdated\":false", "\"outdated\":true");
-    assertSays(topic.step(0, "decide"), "A list that was read from the topic");
+    assertSays(topic.decide(0), "A list that was read from the topic");
     topic.log.append("one", "created again");
     topic.fetch();
     assertQuiet(topic.answer(0, LIST.formatted("one")));
-    assertEquals("", Files.readString(folder.resolve("second-cause")));
+    assertFalse(topic.gate.passage.suggestsSecondCause());
 
     String said = topic.answer(0, LIST.formatted("one\ntwo"));
     assertSays(said, "it has 1 of the 1 key");
@@ -384,18 +411,25 @@ class GateTest {
     save();
     Path table = Files.writeString(folder.resolve("table.csv"), row("one", "maybe"));
     Path list = Files.writeString(folder.resolve("foo.txt"), "a\nb\nc\nEND\n");
-    String said = topic.step(1, "decide", "--answer=" + table, "--answer=" + list);
+    String said = topic.decide(1, "--answer=" + table, "--answer=" + list);
     assertSays(
         said, "does not decide this key", "d, e and f", "ahead of the topic", "fill in the table");
-    assertEquals(said, Files.readString(folder.resolve("refused")));
   }
 
   @Test
   void theSummaryOfACorrectionSaysWhatThisRunDoes() throws IOException {
     save();
-    topic.writes = "needed";
-    Files.writeString(folder.resolve("scope"), "foo 0 11 - 1 1 1,3:1,2,3::true:LIKELY:::\n");
-    Files.writeString(folder.resolve("notes"), "route foo 0 1,3 2 decided\n4 foo 0 2\n");
+    topic.gate.writes = KeyGate.Writes.NEEDED;
+    topic.gate.include(
+        "foo",
+        0,
+        11,
+        Set.of(),
+        1,
+        plan(Set.of(1, 3), Set.of(1, 2, 3), Set.of(), RepairScope.Basis.LIKELY),
+        new Route(Set.of(1, 3), Set.of(2), false, false));
+    topic.gate.scope.remove("bar-0");
+    topic.gate.rebuilt.put("foo-0", Set.of(2));
     topic.answer(0, oldTable("keep", "delete"));
     topic.decided();
     topic.log.append("one", VALUE);
@@ -435,7 +469,7 @@ class GateTest {
     save();
     topic.prove(2);
     topic.editSaved("\"proven\":false", "\"proven\":true");
-    assertSays(topic.step(0, "decide"), "the backup contradicts the plan");
+    assertSays(topic.decide(0), "the backup contradicts the plan");
     assertEquals(Map.of(), topic.decided());
   }
 
@@ -484,20 +518,20 @@ class GateTest {
   void aKeyThatAListCannotDecideIsNotPutBack(boolean isInSameRun) throws IOException {
     topic.save(LIVE, List.of("one", "\0b\3"));
     topic.prove(1);
-    topic.step(0, "decide");
+    topic.decide(0);
     String list = "--answer=" + Files.writeString(folder.resolve("foo.txt"), LIST.formatted("one"));
 
     String said;
     if (isInSameRun) {
-      said = topic.step(0, "decide", "--put-back-all", "--undo", list);
+      said = topic.decide(0, "--put-back-all", list);
     } else {
-      topic.step(0, "decide", "--put-back-all", "--undo");
-      said = topic.step(0, "decide", list);
+      topic.decide(0, "--put-back-all");
+      said = topic.decide(0, list);
     }
 
     assertEquals(Map.of("one", VALUE), topic.decided());
     assertSays(said, "the list cannot show whether", "1 key is undecided");
-    topic.step(0, "decide", "--put-back-all", "--undo");
+    topic.decide(0, "--put-back-all");
     assertEquals(Map.of("one", VALUE), topic.decided());
     topic.add(row("\0b\3", "keep"));
     assertEquals(Map.of("one", VALUE, "\\x00b\\x03", VALUE), topic.decided());
@@ -512,7 +546,7 @@ class GateTest {
     topic.add(row("two", "delete"));
     assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
 
-    String said = topic.step(0, "decide", "--put-back-all", "--undo");
+    String said = topic.decide(0, "--put-back-all");
 
     assertSays(said, "For 1 key, the answer contradicts what the comparison has proven");
     assertTrue(topic.needsApproval());
@@ -523,10 +557,10 @@ class GateTest {
     save();
     Files.writeString(
         topic.saved, Files.readString(topic.saved).replace("\"proven\":false", "\"proven\":true"));
-    topic.step(0, "decide");
+    topic.decide(0);
     assertEquals(Map.of("one", "delete", "two", "delete"), topic.decided());
 
-    String said = topic.step(0, "decide", "--put-back-all", "--undo");
+    String said = topic.decide(0, "--put-back-all");
 
     assertSays(said, "For 2 keys, the answer contradicts what the comparison has proven");
     assertTrue(topic.needsApproval());
@@ -569,7 +603,7 @@ class GateTest {
     topic.log.append("two", "sent again");
     topic.fetch();
     topic.add(row("one", "delete"));
-    assertEquals("true", Files.readString(folder.resolve("second-cause")));
+    assertTrue(topic.gate.passage.suggestsSecondCause());
     assertFalse(topic.add(row("one", "keep 1")).contains("undecided"));
     assertEquals(Map.of("one", VALUE), topic.decided());
   }
@@ -584,8 +618,7 @@ class GateTest {
     assertSays(topic.answer(1, row("one", "keep")), "was compacted after");
     topic.answer(0, row("one", "delete"));
     assertEquals(Map.of("one", "delete"), topic.decided());
-    assertSays(
-        topic.step(0, "decide", "--put-back=one"), "cannot show whether the key was deleted");
+    assertSays(topic.decide(0, "--put-back=one"), "cannot show whether the key was deleted");
     assertTrue(topic.needsApproval());
   }
 
@@ -595,23 +628,23 @@ class GateTest {
     save();
     topic.prove(1);
     topic.editSaved("\"proven\":true", "\"proven\":false");
-    topic.step(0, "decide");
+    topic.decide(0);
     assertFalse(topic.needsApproval());
 
     Files.delete(folder.resolve("store"));
     topic.startCopiesAt(2);
-    assertSays(topic.step(0, "decide"), "retention or DeleteRecords has removed");
+    assertSays(topic.decide(0), "retention or DeleteRecords has removed");
     assertTrue(topic.needsApproval());
   }
 
   @Test
   void aTopicThatHasGrownIsFlaggedOrRefused() throws IOException {
     save();
-    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 50 -\n");
-    assertSays(topic.step(0, "decide"), "partitions seem to have been added");
+    topic.gate.include("foo", 0, 11, Set.of(1), 50, null, null);
+    assertSays(topic.decide(0), "partitions seem to have been added");
     assertTrue(topic.needsApproval());
-    Files.writeString(folder.resolve("scope"), "foo 0 11 1 1 60 -\n");
-    assertSays(topic.step(1, "decide"), "has changed from 50 to 60");
+    topic.gate.include("foo", 0, 11, Set.of(1), 60, null, null);
+    assertSays(topic.decide(1), "has changed from 50 to 60");
   }
 
   @Test
@@ -621,12 +654,12 @@ class GateTest {
     String journal = "--journal=" + folder.resolve("journal");
     topic.log.append("one", null);
     topic.fetch();
-    topic.step(0, "decide", journal);
-    assertSays(topic.step(1, "decide", journal, "--put-back=one"), "the journal of that run");
+    topic.decide(0, journal);
+    assertSays(topic.decide(1, journal, "--put-back=one"), "the journal of that run");
     topic.log.append("two", "a producer's");
     topic.log.append("two", null);
     topic.fetch();
-    assertSays(topic.step(1, "decide", journal), "key two");
+    assertSays(topic.decide(1, journal), "key two");
   }
 
   @Test
@@ -634,7 +667,7 @@ class GateTest {
     topic.save(List.of("1", "2", "3", "4", "5", "6"), List.of("17", "18", "007", "größe", "=1+1"));
 
     assertSays(
-        topic.step(0, "decide", "--answer=" + Golden.RESOURCES.resolve("remedy/looked-up.xlsx")),
+        topic.decide(0, "--answer=" + Golden.RESOURCES.resolve("remedy/looked-up.xlsx")),
         "right about 5 live",
         "could not be checked for 3 keys");
     assertEquals(
@@ -660,5 +693,38 @@ class GateTest {
         topic
             .tableOfLogDirs()
             .replace(" (the key may exist but this value is outdated or was aborted)", ""));
+  }
+
+  private static RepairScope plan(
+      Set<Integer> sources, Set<Integer> eligible, Set<Integer> faulty, RepairScope.Basis basis) {
+    return new RepairScope(
+        sources,
+        eligible,
+        faulty,
+        true,
+        basis,
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        false,
+        false);
+  }
+
+  private String checkTombstones(int status, Ruling.Ground chosenBy) throws IOException {
+    PartitionState led = new PartitionState(2, List.of(2), List.of(2), List.of(), false);
+    TopicState foo =
+        new TopicState(
+            "id", Map.of(new TopicPartition("foo", 0), led), Map.of(), Map.of(), Set.of());
+    Copies backup = FreshCopies.in(new EvidenceView(), topic.gate.copies);
+    return GateRun.said(
+        status,
+        out ->
+            new TombstoneCheck(chosenBy, Map.of("foo", foo), out)
+                .run(
+                    folder.resolve("rows"),
+                    backup,
+                    topic.gate.copies,
+                    true,
+                    folder.resolve("released")));
   }
 }

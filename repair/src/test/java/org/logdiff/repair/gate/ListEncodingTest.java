@@ -1,9 +1,9 @@
-package org.logdiff.cli.step;
+package org.logdiff.repair.gate;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.logdiff.cli.step.SavedTopic.assertSays;
+import static org.logdiff.repair.gate.SavedTopic.assertSays;
 
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -1,4 +1,4 @@
-package org.logdiff.cli.step;
+package org.logdiff.repair.gate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,33 +7,32 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
+import org.logdiff.cli.decide.SavedFile;
+import org.logdiff.format.disk.EvidenceView;
 
 /** The topic foo on a mock of three brokers, and the script's steps on its saved values. */
 final class SavedTopic implements AutoCloseable {
   final ProtocolMock.Partition log;
   final Path saved;
-  String writes = "all";
+  final GateRun gate;
   private final ProtocolMock brokers = new ProtocolMock("O3IgtqWmTB2ivtQPBCpRkw", 3);
   private final Path folder;
-  private Path copies;
 
   /** The replica that the plan has proven correct. */
-  void prove(int broker) throws IOException {
-    Path scope = folder.resolve("scope");
-    Files.writeString(scope, Files.readString(scope).replaceFirst(" - ", " " + broker + " "));
+  void prove(int broker) {
+    gate.include("foo", 0, gate.scope.get("foo-0").comparedOffset(), Set.of(broker), 0, null, null);
   }
 
   SavedTopic(Path folder) throws IOException {
     this.folder = folder;
+    gate = new GateRun(folder);
     saved = folder.resolve("saved.jsonl");
     log = brokers.createTopic("foo", 1).partitions().get(0);
   }
@@ -43,12 +42,12 @@ final class SavedTopic implements AutoCloseable {
     disputed.forEach(key -> log.append(key, "=1+1;=2", 2));
     disputed.forEach(key -> log.skipOffset());
     undisputed.forEach(key -> log.append(key, "kept"));
-    Files.writeString(
-        folder.resolve("scope"), "foo 0 " + log.endOffset() + " - 1 0 -\nbar 0 0 - 1 0 -\n");
+    gate.include("foo", 0, log.endOffset());
+    gate.include("bar", 0, 0);
     fetch();
     run(
         1,
-        copies.toString(),
+        gate.copies.toString(),
         "--quiet",
         "--also-decided",
         "--disputed-keys=" + saved,
@@ -61,43 +60,41 @@ final class SavedTopic implements AutoCloseable {
   }
 
   void fetch() throws IOException {
-    copies = Files.createTempDirectory(folder, "copies");
-    run(0, "collect", "--whole", "--bootstrap-server=" + brokers.address(), "--to=" + copies);
+    gate.copies = Files.createTempDirectory(folder, "copies");
+    run(0, "collect", "--whole", "--bootstrap-server=" + brokers.address(), "--to=" + gate.copies);
   }
 
   /** As after DeleteRecords, which the mock lacks. */
   void startCopiesAt(long offset) throws IOException {
     for (int broker = 1; broker <= 3; broker++) {
-      Path manifest = copies.resolve("broker-" + broker + "/foo-0/" + FetchedReplica.FILE_NAME);
+      Path manifest =
+          gate.copies.resolve("broker-" + broker + "/foo-0/" + FetchedReplica.FILE_NAME);
       Files.writeString(
           manifest,
           Files.readString(manifest).replace("StartOffset\" : 0", "StartOffset\" : " + offset));
     }
   }
 
-  String step(int status, String task, String... options) throws IOException {
-    Files.deleteIfExists(folder.resolve("shown"));
-    return run(
+  String decide(int status, String... options) throws IOException {
+    return gate.decide(status, options);
+  }
+
+  /** Checks the saved file against the backup. */
+  String check(int status) throws IOException {
+    return GateRun.said(
         status,
-        Stream.concat(
-                Stream.of(
-                    ScriptStep.OPTION,
-                    task,
-                    "--saved=" + saved,
-                    "--work=" + folder,
-                    "--writes=" + writes,
-                    "--store=" + folder.resolve("store"),
-                    "--copies=" + copies,
-                    "--keys=" + folder.resolve("keys")),
-                Stream.of(options))
-            .filter(word -> !word.equals("--copies=null"))
-            .toArray(String[]::new));
+        _ -> {
+          SavedFile file = new SavedFile(saved);
+          SavedSummary.of(file);
+          SavedSummary.checkAgainst(
+              file, FreshCopies.in(new EvidenceView(), gate.copies), folder.resolve("keys"));
+        });
   }
 
   /** Gives a first answer. A refused one must leave no decision behind. */
   String answer(int status, String name, byte[] content) throws IOException {
     Files.deleteIfExists(folder.resolve("store"));
-    String said = step(status, "decide", "--answer=" + Files.write(folder.resolve(name), content));
+    String said = decide(status, "--answer=" + Files.write(folder.resolve(name), content));
     assertEquals(status == 0, Files.exists(folder.resolve("store")));
     return said;
   }
@@ -108,39 +105,27 @@ final class SavedTopic implements AutoCloseable {
 
   /** Gives a further answer. */
   String add(String content) throws IOException {
-    return step(0, "decide", "--answer=" + Files.writeString(folder.resolve("foo.txt"), content));
+    return decide(0, "--answer=" + Files.writeString(folder.resolve("foo.txt"), content));
   }
 
   boolean needsApproval() throws IOException {
-    boolean needs = Files.size(folder.resolve("unapproved")) > 0;
+    boolean needs = gate.passage.needsApproval();
     assertTrue(!needs || Files.size(folder.resolve("decided")) == 0);
     return needs;
   }
 
-  /** Approves the change. For each escaped key, it has "delete" or the value. */
   Map<String, String> decided() throws IOException {
-    if (needsApproval()) {
-      step(0, "decide", "--approve=" + Files.readString(folder.resolve("unapproved")));
-    }
-    return Files.readAllLines(folder.resolve("decided")).stream()
-        .map(line -> line.split("\t", -1))
-        .collect(
-            Collectors.toMap(
-                row -> row[4],
-                row ->
-                    row.length == 6
-                        ? row[5]
-                        : new String(Base64.getDecoder().decode(row[6]), UTF_8)));
+    return gate.decided();
   }
 
   String blankTable() throws IOException {
     return Files.readString(
-        Path.of(step(0, "decide").replaceFirst("(?s).*undecided keys is (.*)\n", "$1")));
+        Path.of(decide(0).replaceFirst("(?s).*undecided keys is (.*)\n", "$1")));
   }
 
   String tableOfLogDirs() throws IOException {
     Path table = folder.resolve("table.csv");
-    run(1, copies.toString(), "--quiet", "--decision-table=" + table);
+    run(1, gate.copies.toString(), "--quiet", "--decision-table=" + table);
     return Files.readString(table);
   }
 

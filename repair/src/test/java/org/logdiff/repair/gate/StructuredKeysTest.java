@@ -1,8 +1,8 @@
-package org.logdiff.cli.step;
+package org.logdiff.repair.gate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.logdiff.cli.step.SavedTopic.assertSays;
+import static org.logdiff.repair.gate.SavedTopic.assertSays;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.advice.repair.DisputedKey;
-import org.logdiff.cli.writer.Escaped;
+import org.logdiff.cli.row.Escaped;
 import org.logdiff.format.Bytes;
 import org.logdiff.samples.Effort;
 
@@ -283,9 +283,8 @@ class StructuredKeysTest {
 
   private void assertDecidedWith(String name, String schema, String list) throws IOException {
     assertSays(
-        topic.step(
+        topic.decide(
             0,
-            "decide",
             "--schemas=" + Files.writeString(folder.resolve(name), schema),
             "--answer=" + Files.writeString(folder.resolve("foo.txt"), list)),
         "against 7 live",

@@ -1,4 +1,4 @@
-package org.logdiff.cli.writer;
+package org.logdiff.repair.writer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Properties;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -20,20 +21,27 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
+import org.logdiff.cli.row.Message;
+import org.logdiff.live.ClientSettings;
+import org.logdiff.repair.cluster.Clients;
 
 class KafkaLeadersTest {
-  private final List<Properties> producers = new ArrayList<>();
+  private final List<Map<String, Object>> producers = new ArrayList<>();
 
   /** A record fits only with the codec that is its key. */
-  private Leaders.Sent send(Properties given, String... keys) throws IOException {
-    try (Leaders leaders = new KafkaLeaders(given, Duration.ZERO, this::producer)) {
+  private Leaders.Sent send(Map<String, String> given, String... keys) throws IOException {
+    try (Leaders leaders =
+        new KafkaLeaders(
+            new Clients(new ClientSettings(List.of("127.0.0.1:9092"), given, List.of())),
+            Duration.ZERO,
+            this::producer)) {
       return leaders.send(
           new TopicPartition("foo", 0),
           Stream.of(keys).map(key -> new Message(key, null, List.of(), 1)).toList());
     }
   }
 
-  private MockProducer<byte[], byte[]> producer(Properties settings) {
+  private MockProducer<byte[], byte[]> producer(Map<String, Object> settings) {
     producers.add(settings);
     return new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer()) {
       @Override
@@ -48,7 +56,7 @@ class KafkaLeadersTest {
 
   @Test
   void anApplicationsSettingsDoNotWeakenTheWrite() throws IOException {
-    Properties given = new Properties();
+    Map<String, String> given = new HashMap<>();
     given.put("acks", "1");
     send(given, "gzip");
     assertEquals("all", producers.get(0).get("acks"));
@@ -60,7 +68,7 @@ class KafkaLeadersTest {
 
   @Test
   void eachCodecIsTriedAndAKeyThatFitsNoneIsNamed() throws IOException {
-    Leaders.Sent sent = send(new Properties(), "huge", "zstd", "gzip");
+    Leaders.Sent sent = send(Map.of(), "huge", "zstd", "gzip");
     assertEquals(List.of(Leaders.REJECTED, 0L, 0L), sent.offsets());
     assertTrue(sent.failure().orElseThrow().contains("key huge is too large"));
   }

@@ -1,10 +1,10 @@
-package org.logdiff.cli.writer;
+package org.logdiff.repair.writer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.logdiff.cli.writer.WriterRun.row;
+import static org.logdiff.repair.writer.WriterRun.row;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,6 +44,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.brokers.server.Server;
+import org.logdiff.cli.row.Escaped;
+import org.logdiff.cli.row.Message;
+import org.logdiff.cli.row.Row;
+import org.logdiff.live.ClientSettings;
+import org.logdiff.repair.cluster.Clients;
 import org.logdiff.samples.Effort;
 
 /** The writer's races on one real broker. Each race is staged around the writer's first send. */
@@ -57,6 +62,7 @@ class KeyWriterIT {
 
   private static KafkaRaftServer broker;
   private static Admin admin;
+  private static Clients clients;
   private static KafkaLeaders leaders;
   private static KafkaProducer<String, String> plain;
   private static KafkaProducer<String, String> transactional;
@@ -99,12 +105,17 @@ class KeyWriterIT {
     CLIENT.put("transactional.id", "application");
     transactional = new KafkaProducer<>(CLIENT, new StringSerializer(), new StringSerializer());
     transactional.initTransactions();
-    leaders = new KafkaLeaders(CLIENT, PATIENCE);
+    clients =
+        new Clients(
+            new ClientSettings(
+                List.of(address), Map.of("transactional.id", "application"), List.of()));
+    leaders = new KafkaLeaders(clients, PATIENCE);
   }
 
   @AfterAll
   static void stop() {
     leaders.close();
+    clients.close();
     plain.close();
     transactional.close();
     admin.close();

@@ -1,27 +1,18 @@
-package org.logdiff.cli.writer;
+package org.logdiff.repair.writer;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,8 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.cli.writer.ModelLeaders.Fate;
+import org.logdiff.cli.row.Row;
 import org.logdiff.format.message.InternalTopic;
+import org.logdiff.repair.writer.ModelLeaders.Fate;
 
 class KeyWriterTest {
   private static final List<Row> ROWS = List.of(row("gone", null), row("live", "saved"));
@@ -190,8 +182,9 @@ class KeyWriterTest {
   void aValueThatRetentionHasPassedStaysGone() throws IOException {
     leaders.settings.put("cleanup.policy", "compact,delete");
     leaders.logStartOffset = 1;
-    write(ROWS).ends(0, "retention has removed since: live");
-    assertEquals("foo-0 1\n", Files.readString(folder.resolve("rows.expired")));
+    WriterRun run = write(ROWS);
+    run.ends(0, "retention has removed since: live");
+    assertEquals(Map.of("foo-0", 1L), run.expiredOffsets());
     assertEquals(Map.of(), leaders.store("foo"));
   }
 
@@ -218,45 +211,6 @@ class KeyWriterTest {
     List<Row> rows = IntStream.range(0, 50_001).mapToObj(i -> row("k" + i, null)).toList();
     WriterRun.of(leaders, folder, "dry-run", rows)
         .ends(0, "50000 of 50001 keys", "50001 deletions");
-  }
-
-  @Test
-  void theJarHasAllThatTheWriterNeedsBesideKafkasClient() throws IOException {
-    JavaClasses writer =
-        new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackagesOf(KeyWriter.class);
-    classes()
-        .should()
-        .onlyDependOnClassesThat()
-        .resideInAnyPackage(
-            "java..", "org.apache.kafka.clients..", "org.apache.kafka.common..", "..cli.writer")
-        .check(writer);
-    Set<String> absent = new TreeSet<>();
-    writer.forEach(each -> absent.add(each.getName().replace('.', '/') + ".class"));
-    try (ZipInputStream jar = new ZipInputStream(new ByteArrayInputStream(WriterJar.bytes()))) {
-      for (ZipEntry entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
-        absent.remove(entry.getName());
-      }
-    }
-    absent.removeIf(name -> name.matches(".*/(WriterJar|package-info).class"));
-    assertEquals(Set.of(), absent);
-  }
-
-  @Test
-  void noCommandCanReachTheWriterOrAProducer() throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of("cli/src/main/java"))) {
-      for (Path file :
-          files
-              .filter(Files::isRegularFile)
-              .filter(each -> !each.getParent().endsWith("writer"))
-              .toList()) {
-        String code = Files.readString(file);
-        assertFalse(
-            code.contains("writer.KeyWriter") || code.contains("import org.apache.kafka.clients"),
-            file.toString());
-      }
-    }
   }
 
   private static Row row(String key, String value) {

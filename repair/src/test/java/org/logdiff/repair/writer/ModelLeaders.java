@@ -1,4 +1,4 @@
-package org.logdiff.cli.writer;
+package org.logdiff.repair.writer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,11 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.command.usage.DirectoryUsage.Records;
+import org.logdiff.cli.row.Escaped;
+import org.logdiff.cli.row.Message;
 
 /** One log for each topic, in memory. {@code KeyWriterIT} has the same races on a real broker. */
 public final class ModelLeaders implements Leaders {
@@ -36,7 +37,6 @@ public final class ModelLeaders implements Leaders {
   public final List<Message> sent = new ArrayList<>();
   public Predicate<String> mayWrite = topic -> true;
   public BiConsumer<String, Message> afterAppend = (topic, message) -> {};
-  public Consumer<Map<TopicPartition, List<Integer>>> controller = lists -> {};
   final Map<String, String> settings = new HashMap<>();
   Runnable afterStableOffset = () -> {};
   Runnable whileWaiting = () -> {};
@@ -51,11 +51,6 @@ public final class ModelLeaders implements Leaders {
 
   private List<Entry> log(String topic) {
     return logs.computeIfAbsent(topic, any -> new ArrayList<>());
-  }
-
-  @Override
-  public void reassign(Map<TopicPartition, List<Integer>> replicas) {
-    controller.accept(replicas);
   }
 
   public void skipTo(String topic, long offset) {

@@ -1,18 +1,21 @@
-package org.logdiff.cli.writer;
+package org.logdiff.repair.writer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.KafkaException;
+import org.logdiff.cli.row.Message;
+import org.logdiff.cli.row.Row;
 
-/** A run of the writer in the test's process. */
-record WriterRun(int status, String said) {
+/** A run of the writer. Its status is 1 after a failure, and 3 if keys wait for a transaction. */
+record WriterRun(int status, String said, Map<String, Long> expiredOffsets) {
   static WriterRun of(Leaders leaders, Path folder, String task, List<Row> rows)
       throws IOException {
     return of(
@@ -24,12 +27,23 @@ record WriterRun(int status, String said) {
 
   /** It never waits for a transaction. */
   static WriterRun of(Leaders leaders, Path folder, String task, Path rows) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    List<String> arguments =
-        List.of(
-            "", "", folder.resolve("journal").toString(), "0", "0", task, rows.toString(), "job");
-    return new WriterRun(
-        KeyWriter.run(arguments, leaders, new PrintStream(out, true, UTF_8)), out.toString(UTF_8));
+    StringBuilder said = new StringBuilder();
+    KeyWriter writer =
+        new KeyWriter(
+            leaders,
+            folder.resolve("journal"),
+            Duration.ZERO,
+            Duration.ZERO,
+            line -> said.append(line).append('\n'),
+            _ -> {});
+    try {
+      boolean writes = task.equals("write");
+      KeyWriter.Outcome outcome = writes ? writer.write(rows, "job") : writer.dryRun(rows, "job");
+      return new WriterRun(
+          writes && outcome.openKeys() > 0 ? 3 : 0, said.toString(), outcome.expiredOffsets());
+    } catch (IOException | KafkaException e) {
+      return new WriterRun(1, said + e.toString(), Map.of());
+    }
   }
 
   static Row row(String topic, long sinceOffset, String key, String value) {

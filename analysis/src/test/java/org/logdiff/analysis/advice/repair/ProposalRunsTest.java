@@ -33,9 +33,10 @@ class ProposalRunsTest {
     }
     ProposalRuns.Builder builder = new ProposalRuns.Builder();
     keys.forEach(key -> builder.add(key, proposed.get(key)));
-    List<String> words = builder.build(List.of(1, 2)).words();
-    assertTrue(words.size() < 250, "a script could not carry them");
-    ProposalRuns runs = ProposalRuns.parse(words);
+    ProposalRuns runs = builder.build(List.of(1, 2));
+    assertTrue(
+        runs.runs().values().stream().mapToInt(Map::size).sum() < 248,
+        "a script could not carry them");
     keys.stream()
         .filter(key -> keepsAll || runs.of(key).isPresent())
         .forEach(key -> assertEquals(proposed.get(key), runs.of(key)));

@@ -212,13 +212,6 @@ class LeastRepairTest {
         new Route(Set.of(1, 3), Set.of(2), true, false), withoutMarker.route(Set.of(2), all));
   }
 
-  @Test
-  void aScopeIsOneHarmlessWordWhateverTheNames() {
-    RepairScope scope = scope(disputed().with(of(Framework.STREAMS, "a-* $(b),c:%1%\n")));
-    assertTrue(scope.word().matches("[\\w.,:%-]+"), scope::word);
-    assertEquals(scope, RepairScope.parse(scope.word()));
-  }
-
   private static RepairScope scope(StatedPartition partition) {
     return RepairScope.of(plan(partition), partition.assess());
   }

@@ -50,7 +50,7 @@ public final class PlanFields {
   private static ObjectMapper mapper() {
     ObjectMapper mapper =
         new ObjectMapper()
-            .setDefaultPropertyInclusion(JsonInclude.Include.NON_EMPTY)
+            .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL)
             .registerModule(
                 new SimpleModule()
                     .addSerializer(TopicPartition.class, ToStringSerializer.instance)
@@ -60,7 +60,12 @@ public final class PlanFields {
         .configOverride(boolean.class)
         .setIncludeAsProperty(JsonInclude.Value.construct(JsonInclude.Include.NON_DEFAULT, null));
     for (Class<?> type : List.of(List.class, Map.class, String.class)) {
-      mapper.configOverride(type).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
+      mapper
+          .configOverride(type)
+          .setIncludeAsProperty(
+              JsonInclude.Value.construct(
+                  JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS))
+          .setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
     }
     return mapper;
   }

@@ -169,6 +169,14 @@ public final class ProtocolMock implements AutoCloseable {
       add(batch, holders);
     }
 
+    /** The same for a key of any bytes. */
+    public void append(byte[] key, String value, Integer... holders) {
+      SimpleRecord record =
+          new SimpleRecord(
+              record("", value).timestamp(), key, value.getBytes(StandardCharsets.UTF_8));
+      add(MemoryRecords.withRecords(endOffset, Compression.NONE, 0, record), holders);
+    }
+
     /** The same for a record of a producer's transaction. */
     public void appendInTransaction(long producerId, String key, String value, Integer... holders) {
       int sequence = sequences.merge(producerId, 1, Integer::sum) - 1;

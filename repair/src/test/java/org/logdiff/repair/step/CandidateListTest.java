@@ -1,4 +1,4 @@
-package org.logdiff.cli.writer;
+package org.logdiff.repair.step;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,9 +1,9 @@
-package org.logdiff.cli.step;
+package org.logdiff.repair.gate;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.logdiff.cli.step.SavedTopic.assertSays;
+import static org.logdiff.repair.gate.SavedTopic.assertSays;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.advice.repair.DisputedKey;
-import org.logdiff.cli.writer.Escaped;
+import org.logdiff.cli.row.Escaped;
 import org.logdiff.format.Bytes;
 
 /** The table, the lists and the checks, on files that logdiff itself has saved. */
-class ScriptStepTest {
+class AnswerFilesTest {
   private static final String VALUE = "=1+1;=2";
   private static final Map<String, String> DECIDED = Map.of("007", VALUE, "gone", "delete");
 
@@ -151,13 +151,13 @@ class ScriptStepTest {
     topic.log.appendInTransaction(7, "order", "new", 2);
     topic.log.skipOffset();
     save();
-    topic.step(0, "check");
+    topic.check(0);
     assertSays(topic.answer(0, "a\nz\nm\norder\n"), "cannot choose between several values");
     assertSays(topic.blankTable(), "new,keep 1,on broker 2 (in an open transaction)", "old,keep 0");
     String row = "id,decision\n" + id("order");
     assertSays(topic.answer(1, row + ",keep 9"), "keep 1, keep 0");
-    assertSays(topic.step(1, "decide", "--put-back=order"), id("order") + "@1");
-    topic.step(0, "decide", "--put-back=order@1");
+    assertSays(topic.decide(1, "--put-back=order"), id("order") + "@1");
+    topic.decide(0, "--put-back=order@1");
     assertEquals(Map.of("order", "new"), topic.decided());
     topic.answer(0, row + ",keep 0");
     assertEquals(Map.of("order", "old"), topic.decided());
@@ -183,8 +183,8 @@ class ScriptStepTest {
         "--answer=" + Files.writeString(topic.saved.resolveSibling("keeps"), row + ",keep");
     String deletes =
         "--answer=" + Files.writeString(topic.saved.resolveSibling("deletes"), row + ",delete");
-    assertSays(topic.step(1, "decide", keeps, deletes), "has another decision");
-    assertSays(topic.step(1, "decide", deletes, keeps), "has another decision");
+    assertSays(topic.decide(1, keeps, deletes), "has another decision");
+    assertSays(topic.decide(1, deletes, keeps), "has another decision");
   }
 
   @Test
@@ -204,9 +204,8 @@ class ScriptStepTest {
   }
 
   private String verify(int status) throws IOException {
-    Files.writeString(folder.resolve("decided.expired"), "");
     topic.fetch();
-    return topic.step(status, "verify");
+    return topic.gate.verify(status);
   }
 
   @Test
@@ -215,14 +214,14 @@ class ScriptStepTest {
     topic.log.appendMarker(7, true);
     topic.log.skipOffset();
     save();
-    topic.step(0, "check");
+    topic.check(0);
     String whole = Files.readString(topic.saved);
     Files.writeString(topic.saved, whole.replace("{\"text\":\"its value\"}", "null"));
-    assertSays(topic.step(1, "check"), "no replica has a value");
+    assertSays(topic.check(1), "no replica has a value");
     Files.writeString(topic.saved, whole.replace("its value", "another"));
-    assertSays(topic.step(1, "check"), "lacks a value that the backup has, for 1 key of foo-0");
+    assertSays(topic.check(1), "lacks a value that the backup has, for 1 key of foo-0");
     Files.writeString(topic.saved, whole.replace("\"gone\"", "\"007\""));
-    assertSays(topic.step(1, "check"), "an earlier line has the same key");
+    assertSays(topic.check(1), "an earlier line has the same key");
   }
 
   @Test
@@ -233,15 +232,17 @@ class ScriptStepTest {
         {"replica":"kafka1","offset":2,"timestampMs":17,"value":{"text":"100"}},\
         {"replica":"kafka2","offset":null,"timestampMs":null,"value":null}]}
         """;
-    Files.writeString(folder.resolve("scope"), "foo 0 9 - 1 0 -\n__consumer_offsets 0 9 - 1 0 -\n");
+    topic.gate.include("foo", 0, 9);
+    topic.log.append("another", "key");
+    topic.fetch();
     Files.writeString(topic.saved, old + old.replace("foo", "__consumer_offsets"));
-    assertSays(topic.step(0, "decide", "--no-copies", "--put-back=0x00ff"), "has no headers");
+    assertSays(topic.decide(0, "--put-back=0x00ff"), "has no headers");
     Path rows = folder.resolve("decided");
     assertEquals("foo\t0\t3\t-\t\\x00\\xFF\t17\tMTAw\twrite\n", Files.readString(rows));
 
     String headers = "17,\"headers\":[{\"key\":{\"text\":\"h\"},\"value\":null}]";
     Files.writeString(topic.saved, Files.readString(topic.saved).replace("17", headers));
-    topic.step(0, "decide", "--no-copies");
+    topic.decide(0);
     assertEquals("foo\t0\t3\taA==:-\t\\x00\\xFF\t17\tMTAw\twrite\n", Files.readString(rows));
   }
 }

@@ -1,0 +1,155 @@
+package org.logdiff.repair;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.cli.Program;
+import org.logdiff.cli.TestConsole;
+
+/**
+ * The file that a person reads, and what the program says about one that is not as it was written.
+ */
+class PlanFileTest {
+  private static final String SAMPLE = "samples/captured/lost-tombstone";
+
+  @TempDir Path directory;
+
+  private final ModelCluster cluster = new ModelCluster();
+  private Host host;
+
+  @BeforeEach
+  void writeScripts() throws IOException {
+    host = new Host(directory, cluster);
+    Program.run(
+        TestConsole.pipe().console,
+        SAMPLE,
+        "--partition=foo-0",
+        "--plan-script=" + host.file("plan"),
+        "--remedy-script=" + host.file("remedy"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plan", "remedy"})
+  void theScriptOfTheReadmesSampleIsShortAndPassesShellcheck(String name) throws Exception {
+    assertTrue(Files.readAllLines(host.file(name)).size() < 150);
+    assumeTrue(new ProcessBuilder("sh", "-c", "command -v shellcheck").start().waitFor() == 0);
+    Process check =
+        new ProcessBuilder("shellcheck", host.file(name).toString())
+            .redirectErrorStream(true)
+            .start();
+    assertEquals("", check.inputReader(UTF_8).readAllAsString());
+  }
+
+  @Test
+  void theStepsAtTheTopAreThoseThatTheProgramDoes() throws IOException {
+    List<String> top =
+        found("(?m)^# +(\\d+[a-z]?)\\. (.{10})", Files.readString(host.file("plan")));
+    assertEquals(
+        top, found("(?m)^Step (\\d+[a-z]?): (.{10})", host.run("plan", "").ends(0).said()));
+    assertTrue(top.size() > 5, top::toString);
+    host.run("plan", "", "--help").ends(0, "--put-back-all", "BACKUP_DIR");
+  }
+
+  private static List<String> found(String pattern, String text) {
+    return Pattern.compile(pattern)
+        .matcher(text)
+        .results()
+        .map(each -> each.group(1) + each.group(2))
+        .toList();
+  }
+
+  @Test
+  void theScriptStartsTheProgramThatLiesBesideLogdiff() throws Exception {
+    String install =
+        "mkdir real; printf '#!/bin/sh\\necho \"$@\"; exit 7' >real/logdiff-repair; : >real/logdiff; chmod +x real/*;"
+            + " ln -s real/logdiff link; LOGDIFF=./link sh plan --execute 'a b'";
+    Process shell =
+        new ProcessBuilder("sh", "-c", install).directory(host.file("").toFile()).start();
+    assertEquals("apply plan --execute a b\n", shell.inputReader(UTF_8).readAllAsString());
+    assertEquals(7, shell.waitFor());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "broker: 2 # broker: 1 # was edited",
+        "(?s)- number: 2b.*?(?=- number: 2c) # '' # was edited",
+        "(?s)rounds:.* # '' # was cut short",
+        "(?m)^END-OF:PLAN$ # '' # was cut short",
+        "(?s): <<.* # '' # is no script of this release"
+      })
+  void anEditedPlanIsRefusedBeforeTheClusterIsAsked(String pattern, String other, String reason)
+      throws IOException {
+    Files.writeString(
+        host.file("plan"), Files.readString(host.file("plan")).replaceFirst(pattern, other));
+    host.run("plan", "", "--execute", Host.SERVER).ends(1, reason);
+    assertEquals(List.of(), cluster.calls);
+  }
+
+  @Test
+  void aCommentAndTheLineEndsMayChange() throws IOException {
+    Files.writeString(
+        host.file("plan"),
+        Files.readString(host.file("plan"))
+            .replaceFirst("\n", "\n# Reviewed für 17\n")
+            .replace("\n", "\r\n"));
+    host.run("plan", "").ends(0, "No cluster was asked");
+  }
+
+  @Test
+  void aFieldOfAnotherReleaseIsRefused() throws IOException {
+    host.replan("plan", "rounds:", "later: 1\nrounds:");
+    host.run("plan", "", "--execute", Host.SERVER)
+        .ends(1, "another release of logdiff", "same STATE_DIR");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--execute, need HOST:PORT",
+    "--force host:1, Unknown option",
+    "--throttle 5MB host:1, as in 50M",
+    "--restore --put-back-all host:1, Give it alone",
+    "--put-back a --put-back b host:1, one key at a time",
+    "--only foo host:1, --only goes with",
+    "host:1 a b, Give only HOST:PORT"
+  })
+  void argumentsThatDoNotFitEndWithStatus2(String arguments, String reason) {
+    host.run("plan", "", arguments.split(" ")).ends(2, reason, "usage");
+    assertEquals(List.of(), cluster.calls);
+  }
+
+  @Test
+  void whatIsGoneSaysWhatToTypeInstead() {
+    host.environment.put("LOGDIFF", "none");
+    host.run("plan", "", "--execute", Host.SERVER).ends(2, "Run this without that variable");
+
+    TestConsole test = TestConsole.pipe();
+    assertEquals(2, Program.run(test.console, "--script-step", "decide", "--saved=saved.jsonl"));
+    assertTrue(test.err().contains("Compare again to make a new script"), test.err());
+  }
+
+  @Test
+  void anotherClusterAndAMissingFileOfPropertiesAreNamed() {
+    host.run("plan", "", "--execute", Host.SERVER).ends(1, "is of cluster " + ModelCluster.ID);
+    host.run("remedy", "", Host.SERVER).ends(1, "is of cluster " + ModelCluster.ID);
+    host.run("plan", "", "--execute", Host.SERVER, "absent.properties")
+        .ends(1, "cannot read absent.properties");
+    assertEquals(List.of(), cluster.changes);
+    assertFalse(Files.exists(host.file(".local")));
+  }
+}
