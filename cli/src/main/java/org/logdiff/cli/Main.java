@@ -43,6 +43,8 @@ public final class Main {
     // Else picocli opens all jars in search of Groovy, and loads converters that no option needs.
     System.setProperty("picocli.disable.closures", "true");
     System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
+    // Its fallback in Java prints a stack trace, and is not the decoder that the broker uses.
+    System.getProperties().putIfAbsent("org.xerial.snappy.purejava", "false");
     int status = NOT_DONE;
     FileOutputStream err = new FileOutputStream(FileDescriptor.err);
     // Left to the JVM, these errors would give status 1, which says that logdiff found an error.
