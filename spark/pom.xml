@@ -84,7 +84,7 @@
             <configuration>
               <outputFile>${project.build.directory}/logdiff-spark.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
-              <!-- The codecs, Jackson and SnakeYAML are those of Spark. Its commons-compress is too old in 3.5. -->
+              <!-- The codecs, Jackson and SnakeYAML are those of Spark. Apache Commons is our own copy, so that its version does not depend on Spark's. -->
               <artifactSet>
                 <includes>
                   <include>org.logdiff:*</include>
