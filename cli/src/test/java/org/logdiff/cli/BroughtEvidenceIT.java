@@ -64,7 +64,7 @@ class BroughtEvidenceIT {
         "healthy # gzip kafka2/foo-0/*592.log; truncate -s -5 kafka2/foo-0/*.gz; logdiff kafka? # 592.log.gz: the archive is damaged # 2",
         "healthy # gzip kafka2/foo-0/*592.log; logdiff check kafka2/foo-0/*.gz # Verdict: no errors # 0",
         "lost-tombstone # mkdir d; cp -r kafka2/{foo-0,meta*} d; rm d/foo-0/*18.*; logdiff kafka1 kafka2,d -p foo-0 # kafka2/foo-0 counts # 1",
-        "healthy # rm kafka2/foo-0/*592.{log,*index}; logdiff kafka? --remedy-script s.sh; cat s.sh # Nothing was written # 0",
+        "healthy # rm kafka2/foo-0/*592.{log,*index}; logdiff kafka? --remedy-script s.sh; cat s.sh # has no key to delete # 0",
         "healthy # rm kafka2/foo-0/*592.{log,*index}; logdiff check kafka2 # either the copy is incomplete # 3",
         "healthy # rm kafka2/foo-0/*592.*; logdiff kafka? # offsets 592 to 672 are missing # 3",
         "healthy # XDG_CACHE_HOME= HOME=$PWD/kafka1 logdiff kafka[12]/foo-0; test ! -e kafka1/.cache # consistent # 0",

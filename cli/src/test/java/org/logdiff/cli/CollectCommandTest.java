@@ -231,9 +231,9 @@ class CollectCommandTest {
         collect(brokers, folder, "--redact", secret('a')),
         "--remedy-script",
         folder.resolve("script"));
-    assertTrue(
-        Files.readString(folder.resolve("script"))
-            .endsWith("without --redact.' >&2\necho 'Nothing was written.' >&2\nexit 1\n"));
+    String script = Files.readString(folder.resolve("script"));
+    assertTrue(script.contains("has no key to delete") && script.contains("--redact."), script);
+    assertFalse(script.contains("\tdelete"), script);
   }
 
   @Test

@@ -349,7 +349,7 @@ class LastingFindingsTest {
   void theScriptKnowsTheStateFileAndTheFileHasNoKey() throws IOException {
     Path plan = folder.resolve("plan.sh");
     cluster.compare("--plan-script=" + plan);
-    assertTrue(Files.readString(plan).contains("PLAN_STATE_FILE='" + cluster.state + "'\n"));
+    assertTrue(Files.readString(plan).contains("stateFile: " + cluster.state + "\n"));
     assertFalse(Files.readString(cluster.state).contains("secret"));
   }
 }

@@ -53,7 +53,7 @@ class ManyFindingsTest {
     assertEquals(
         3000,
         Pattern.compile("key-\\d+")
-            .matcher(Files.readString(results.resolve("script")))
+            .matcher(Files.readString(results.resolve("script.keys")))
             .results()
             .map(MatchResult::group)
             .distinct()

@@ -116,7 +116,7 @@ class UnseenReplicaLawTest {
     assertTrue(
         text.contains("2. Compare again with broker 1; the repair of foo-0 depends on it."), text);
     assertFalse(text.contains("\n  3. "), text);
-    assertTrue(Files.readString(script).contains("depends on it' ask_question"));
+    assertTrue(Files.readString(script).contains("depends on it\n  task: ask-question"));
     assertTrue(Files.size(keys) > 0);
 
     String declined = without(Samples.named(BOTH_WRONG), 1, "-p", "foo-0", "--cannot-answer");

@@ -194,7 +194,7 @@ class KeyCauseLawTest {
     Set<String> rows =
         Files.readString(script)
             // These rows are only watched for new values.
-            .replaceFirst("(?s)other_serializations\\(\\).*?\\n}", "")
+            .replaceFirst("(?s)\\[other serializations].*", "")
             .lines()
             .filter(row -> row.matches(DeletionLife.TOPIC + "\t\\d.*"))
             .map(row -> row.split("\t", -1))

@@ -52,6 +52,9 @@ public final class KafkaCluster implements Cluster {
   private static final String DESCRIBE_CLUSTER = "Describe on the cluster";
   private static final String ALTER_CLUSTER = "Alter on the cluster";
 
+  /** A short READ_TIMEOUT_MS is meant for open transactions, and would not last for a login. */
+  private static final int LEAST_PATIENCE_MS = 15_000;
+
   private final Clients clients;
   private final Admin admin;
   private final int patienceMs;
@@ -65,7 +68,7 @@ public final class KafkaCluster implements Cluster {
   public KafkaCluster(Clients clients, Duration patience) {
     this.clients = clients;
     admin = clients.admin();
-    patienceMs = (int) Math.min(Integer.MAX_VALUE, patience.toMillis());
+    patienceMs = Math.clamp(patience.toMillis(), LEAST_PATIENCE_MS, Integer.MAX_VALUE);
     leaders = new KafkaLeaders(clients, patience);
     DescribeClusterResult cluster =
         admin.describeCluster(

@@ -52,7 +52,9 @@ public final class RemedyScript {
             ScriptText.wrapped(
                 "Writes lost tombstones again, by the comparison that " + origin.inWords() + "."));
     comments.addAll(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
-    comments.addAll(ScriptText.wrapped(CONDITIONS));
+    comments.addAll(
+        ScriptText.wrapped(
+            tombstones.rows().isEmpty() ? "This script has no key to delete." : CONDITIONS));
     for (NotExamined note : report.notExamined()) {
       if (note.isRemark()) {
         comments.addAll(ScriptText.wrapped(note.what() + ": " + note.why()));
