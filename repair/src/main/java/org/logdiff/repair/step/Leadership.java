@@ -123,11 +123,13 @@ record Leadership(Run run, Postponement postponement) {
     orders.forEach((partition, order) -> {
       PartitionState now = run.picture.of(partition);
       run.operator.say(
-          "  %s: replicas in the order %s instead of %s, and broker %s %s"
+          "  %s: replicas %s, and broker %s %s"
               .formatted(
                   partition,
-                  Lists.ids(order),
-                  Lists.ids(now.replicas()),
+                  order.equals(now.replicas())
+                      ? "still in the order " + Lists.ids(order)
+                      : "in the order %s instead of %s"
+                          .formatted(Lists.ids(order), Lists.ids(now.replicas())),
                   order.getFirst(),
                   order.getFirst() == now.leader()
                       ? "stays the leader"
