@@ -39,6 +39,7 @@
     <test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <!-- The JUnit tags that are left out. Effort, in samples, explains them. -->
     <test.excluded>slow,long,external</test.excluded>
+    <jose4j.version>0.9.7</jose4j.version>
     <kafka.version>4.4.0</kafka.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>

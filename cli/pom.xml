@@ -191,7 +191,8 @@
 build=${commit}
 tag=${tag}
 </echo>
-                <!-- Else the jars of an earlier version, ours or a library's, would be packed, and loaded by lib/*. -->
+                <!-- Else the jars of an earlier version, ours or a library's, would be packed, and loaded by lib/*.
+                     logdiff-repair.jar goes too, because it may not fit the new classes. Its launcher builds it again. -->
                 <pathconvert property="libraries" refid="maven.runtime.classpath" pathsep=",">
                   <flattenmapper/>
                 </pathconvert>
@@ -278,9 +279,6 @@ tag=${tag}
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <workingDirectory>${project.basedir}/..</workingDirectory>
-          <systemPropertyVariables>
-            <logdiff.distribution>${project.build.directory}/logdiff-${project.version}.tar.gz</logdiff.distribution>
-          </systemPropertyVariables>
         </configuration>
         <executions>
           <execution>
@@ -349,82 +347,6 @@ tag=${tag}
                 </goals>
                 <configuration>
                   <outputDirectory>${project.build.directory}</outputDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- What users unpack. bin/package-for-hosts makes a release of it. -->
-      <id>archive</id>
-      <activation>
-        <property>
-          <name>!assembly.skipAssembly</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Manual pages and completion scripts, from the commands' own descriptions. -->
-                <id>documents</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <java classname="org.logdiff.cli.WriteDocuments" classpathref="maven.runtime.classpath" fork="true" failonerror="true">
-                      <arg value="${project.build.directory}/documents"/>
-                    </java>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>bill-of-materials</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>makeBom</goal>
-                </goals>
-                <configuration>
-                  <projectType>application</projectType>
-                  <includeProvidedScope>false</includeProvidedScope>
-                  <outputFormat>json</outputFormat>
-                  <outputName>logdiff-${project.version}.cdx</outputName>
-                  <skipAttach>true</skipAttach>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-assembly-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>distribution</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>single</goal>
-                </goals>
-                <configuration>
-                  <finalName>logdiff-${project.version}</finalName>
-                  <appendAssemblyId>false</appendAssemblyId>
-                  <attach>false</attach>
-                  <tarLongFileMode>posix</tarLongFileMode>
-                  <descriptors>
-                    <descriptor>src/main/assembly/distribution.xml</descriptor>
-                  </descriptors>
                 </configuration>
               </execution>
             </executions>

@@ -29,7 +29,7 @@
       <!-- kafka-clients needs it for OAUTHBEARER with a token endpoint, and does not declare it. -->
       <groupId>org.bitbucket.b_c</groupId>
       <artifactId>jose4j</artifactId>
-      <version>0.9.7</version>
+      <version>${jose4j.version}</version>
       <scope>runtime</scope>
     </dependency>
   </dependencies>

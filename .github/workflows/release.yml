@@ -42,13 +42,15 @@ jobs:
           tar -C "$RUNNER_TEMP" -xzf "logdiff-$VERSION.tar.gz"
           "$RUNNER_TEMP/logdiff-$VERSION/bin/logdiff" --version | grep -F "logdiff $VERSION ("
           sha256sum "logdiff-$VERSION.tgz" alerts.yaml dashboard.json >>SHA256SUMS
-      - name: Build the image, and compare a sample in it
+      - name: Build the image, and run both programs in it
         run: |
           bin/build-image --tar "$RUNNER_TEMP/image.tar" "$DIST/logdiff-$VERSION.tar.gz" "$IMAGE:$VERSION" \
             "-Djib.container.labels=org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
           docker load --input "$RUNNER_TEMP/image.tar"
           docker run --rm --read-only --tmpfs /tmp --cap-drop ALL "$IMAGE:$VERSION" \
             /opt/logdiff/samples/captured/lost-tombstone -p foo-0 | grep 'foo-0: INCONSISTENT'
+          docker run --rm --read-only --tmpfs /tmp --cap-drop ALL --entrypoint logdiff-repair "$IMAGE:$VERSION" \
+            --version | grep -F " $VERSION ("
       - name: Publish
         env:
           GH_TOKEN: ${{ github.token }}

@@ -19,7 +19,7 @@ public final class WriteDocuments {
   /**
    * Writes them.
    *
-   * @param arguments the directory, as {@code cli/target/documents}
+   * @param arguments the directory, as {@code repair/target/documents}
    */
   public static void main(String[] arguments) throws IOException {
     for (Map.Entry<String, String> document : documents().entrySet()) {

@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** A user who has only the release archive can run every example of the README and the manual. */
-class ShippedSamplesTest {
+public class ShippedSamplesTest {
   private static final Pattern SAMPLE =
       Pattern.compile("(?<![\\w/])samples/(captured/)?[a-z][a-z0-9-]*");
 
   /** The folders that the users' pages name. The pages for developers assume the sources. */
-  static Set<String> samplesOfTheManual() throws IOException {
+  public static Set<String> samplesOfTheManual() throws IOException {
     Set<String> samples = new TreeSet<>();
     for (Path page : DocumentLinksTest.documents()) {
       if (page.equals(Path.of("README.md"))
@@ -32,7 +32,7 @@ class ShippedSamplesTest {
 
   @Test
   void theArchiveIncludesEachSampleOfTheManual() throws IOException {
-    String assembly = Files.readString(Path.of("cli/src/main/assembly/distribution.xml"));
+    String assembly = Files.readString(Path.of("repair/src/main/assembly/distribution.xml"));
     assertEquals(
         List.of(),
         samplesOfTheManual().stream()

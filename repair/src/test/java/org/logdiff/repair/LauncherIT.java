@@ -1,7 +1,8 @@
-package org.logdiff.cli;
+package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,6 +10,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -22,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,11 +38,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.cli.ShippedSamplesTest;
 import org.logdiff.cli.verify.PublishedSchema;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
-/** The script {@code bin/logdiff}, started as users start it, from the distribution archive. */
+/** The launchers of both programs, started as users start them, from the distribution archive. */
 @Tag(Effort.SLOW)
 class LauncherIT {
   private static final String VERSION = "logdiff \\S+ \\(build \\S+\\)\n";
@@ -97,6 +103,7 @@ class LauncherIT {
         List.of(
             "bin/logdiff",
             "lib/logdiff-cli.jar",
+            "lib/logdiff-repair.jar",
             "LICENSE",
             "NOTICE",
             "README.md",
@@ -109,7 +116,9 @@ class LauncherIT {
       assertTrue(Files.isRegularFile(distribution.resolve(file)), file);
     }
     assertEquals(
-        List.of(distribution.resolve("bin/logdiff"), distribution.resolve("bin/logdiff.cmd")),
+        Stream.of("bin/logdiff", "bin/logdiff-repair", "bin/logdiff.cmd")
+            .map(distribution::resolve)
+            .toList(),
         list(distribution.resolve("bin")));
     Set<String> samples = ShippedSamplesTest.samplesOfTheManual();
     for (String loss :
@@ -135,22 +144,100 @@ class LauncherIT {
 
   @Test
   void theBillOfMaterialsAndTheNoticeNameEveryLibrary() throws IOException {
-    List<String> billed = new ArrayList<>(List.of("logdiff-cli.jar"));
+    List<String> billed = new ArrayList<>(List.of("logdiff-repair.jar"));
     String notice = Files.readString(distribution.resolve("NOTICE"));
     for (JsonNode library :
         new ObjectMapper().readTree(built(".cdx.json").toFile()).get("components")) {
       String name = library.get("name").asText();
-      billed.add(name + "-" + library.get("version").asText() + ".jar");
+      billed.add(
+          name
+              + (name.equals("logdiff-cli") ? "" : "-" + library.get("version").asText())
+              + ".jar");
       assertTrue(
           name.startsWith("logdiff-") || notice.contains(name.replaceAll("^jline-.*", "jline")),
           name);
     }
-    assertEquals(
-        billed.stream().sorted().toList(),
-        list(distribution.resolve("lib")).stream()
-            .map(file -> file.getFileName().toString())
-            .filter(name -> name.endsWith(".jar"))
-            .toList());
+    assertEquals(billed.stream().sorted().toList(), shippedJars());
+  }
+
+  @Test
+  void theLibrariesAreThoseThatTheManifestNames() throws IOException {
+    try (JarFile jar = new JarFile(distribution.resolve("lib/logdiff-cli.jar").toFile())) {
+      String named = jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+      assertEquals(
+          Stream.of((named + " logdiff-cli.jar logdiff-repair.jar").split(" ")).sorted().toList(),
+          shippedJars());
+    }
+  }
+
+  private static List<String> shippedJars() throws IOException {
+    return list(distribution.resolve("lib")).stream()
+        .map(file -> file.getFileName().toString())
+        .filter(name -> name.endsWith(".jar"))
+        .toList();
+  }
+
+  @Test
+  void logdiffCannotLoadTheProgramThatChangesACluster() throws Exception {
+    try (URLClassLoader logdiff = classPathOf("logdiff-cli.jar");
+        URLClassLoader repair = classPathOf("logdiff-repair.jar")) {
+      String name = Repair.class.getName();
+      assertEquals(repair, repair.loadClass(name).getClassLoader());
+      assertEquals(logdiff, logdiff.loadClass("picocli.CommandLine").getClassLoader());
+      assertThrows(ClassNotFoundException.class, () -> logdiff.loadClass(name));
+    }
+  }
+
+  /** The jar and those that its manifest names, as for {@code java -jar}. */
+  private static URLClassLoader classPathOf(String jar) throws IOException {
+    return new URLClassLoader(
+        new URL[] {distribution.resolve("lib").resolve(jar).toUri().toURL()},
+        ClassLoader.getPlatformClassLoader());
+  }
+
+  @Test
+  void aScriptFindsAndStartsTheRepairProgram() throws Exception {
+    Path installed = folder.resolve("my logdiff");
+    copy(distribution, installed);
+    assertAScriptStartsTheRepairProgramOf(installed);
+  }
+
+  /** The PATH has no Java, no awk and none of Kafka's tools. */
+  private void assertAScriptStartsTheRepairProgramOf(Path installed) throws Exception {
+    Path place = Files.createTempDirectory(folder, "plan");
+    Outcome planned =
+        run(
+            List.of(
+                installed.resolve("bin/logdiff").toString(),
+                distribution.resolve(SAMPLE).toString(),
+                "--plan-script",
+                "plan.sh"),
+            environment,
+            place);
+    assertEquals(1, planned.status(), planned.err());
+    String tools = toolsWithoutJava().toString();
+    assertShowsThePlan(runPlan(place, tools));
+
+    // The script knows where logdiff was when it was written, so only now does the PATH count.
+    Path bin = Files.move(installed, place.resolve("moved here")).resolve("bin");
+    Outcome lost = runPlan(place, tools);
+    assertEquals(1, lost.status(), lost.err());
+    assertTrue(lost.err().contains("logdiff-repair is not on this host"), lost.err());
+    assertShowsThePlan(runPlan(place, bin + File.pathSeparator + tools));
+    Path links = Files.createDirectory(place.resolve("links"));
+    Files.createSymbolicLink(links.resolve("logdiff"), bin.resolve("logdiff"));
+    assertShowsThePlan(runPlan(place, links + File.pathSeparator + tools));
+  }
+
+  private Outcome runPlan(Path place, String path) throws Exception {
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.put("PATH", path);
+    return run(List.of("bash", "plan.sh"), variables, place);
+  }
+
+  private static void assertShowsThePlan(Outcome outcome) {
+    assertEquals(0, outcome.status(), outcome.out() + outcome.err());
+    assertTrue(outcome.out().contains("Nothing was changed"), outcome.out());
   }
 
   /** What the build has put beside the distribution. */
@@ -178,7 +265,7 @@ class LauncherIT {
     Path checkout = folder.resolve("check out");
     fakeCheckout(
         checkout,
-        "mkdir -p cli/target/{lib,program}; cp -R \"%s\"/lib cli/target; cp \"%s\" \"%s\" cli/target/program"
+        "mkdir -p cli/target/lib repair/target/program; cp -R \"%s\"/lib cli/target; cp \"%s\" \"%s\" repair/target/program"
             .formatted(distribution, built(".tar.gz"), built(".cdx.json")));
     for (String file : List.of("pom.xml", "LICENSE", "NOTICE", "bin/package-for-hosts")) {
       Files.copy(Path.of(file), checkout.resolve(file), StandardCopyOption.REPLACE_EXISTING);
@@ -194,13 +281,14 @@ class LauncherIT {
       Outcome packed = run(List.of(script, "--release", place), environment, current);
       assertEquals(0, packed.status(), packed.err());
     }
-    assertEquals(8, Files.readAllLines(current.resolve("first/SHA256SUMS")).size());
+    assertEquals(4, Files.readAllLines(current.resolve("first/SHA256SUMS")).size());
     assertVersion(
         run(
             List.of(
                 "sh", "-c", "tar -xzf first/logdiff-host.tar.gz && logdiff/bin/logdiff --version"),
             environment,
             current));
+    assertAScriptStartsTheRepairProgramOf(current.resolve("logdiff"));
     Outcome same =
         run(
             List.of("sha256sum", "-c", "../first/SHA256SUMS"),
@@ -219,6 +307,7 @@ class LauncherIT {
             current);
     assertEquals(1, job.status(), job.err());
     assertTrue(job.out().contains("Broker 2 is wrong"), job.out());
+    assertAScriptStartsTheRepairProgramOf(current.resolve(distribution.getFileName()));
   }
 
   @Test
@@ -250,6 +339,8 @@ class LauncherIT {
       Outcome outcome = run(command, environment, current);
       assertEquals(0, outcome.status(), command + outcome.err());
     }
+    environment.remove("TMPDIR"); // logdiff-repair keeps the lists of a script there
+    assertAScriptStartsTheRepairProgramOf(current.resolve("logdiff"));
   }
 
   @Test
@@ -859,10 +950,35 @@ class LauncherIT {
     Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(5)));
     assertFalse(run(command, environment, current).err().isEmpty(), "older than a source");
     assertEquals(
-        "mvn -B -pl format,analysis,live,cli -Dlogdiff.program -Dassembly.skipAssembly=true package\n"
+        "mvn -B -pl format,analysis,live,cli,repair -Dlogdiff.program -Dassembly.skipAssembly=true package\n"
             .repeat(2),
         Files.readString(folder.resolve("mvn.log")));
     assertEquals(List.of(), list(current));
+  }
+
+  @Test
+  void aStaleOrMissingJarOfTheRepairProgramIsBuiltAgain() throws Exception {
+    Path checkout = folder.resolve("checkout");
+    fakeCheckout(checkout, "cp \"" + distribution + "\"/lib/*.jar cli/target/lib/");
+    Path lib = checkout.resolve("cli/target/lib");
+    Files.createDirectories(lib.getParent());
+    copy(distribution.resolve("lib"), lib);
+    List<String> repair = List.of(checkout.resolve("bin/logdiff-repair").toString(), "--version");
+    assertVersion(run(repair, environment, current));
+
+    Files.setLastModifiedTime(lib.resolve("logdiff-repair.jar"), FileTime.from(Instant.EPOCH));
+    assertTrue(run(repair, environment, current).err().contains("building from"));
+    assertVersion(run(repair, environment, current));
+
+    // The tests of cli start logdiff before Maven has built this jar.
+    Files.delete(lib.resolve("logdiff-repair.jar"));
+    assertVersion(
+        run(
+            List.of(checkout.resolve("bin/logdiff").toString(), "--version"),
+            environment,
+            current));
+    assertTrue(run(repair, environment, current).err().contains("building from"));
+    assertVersion(run(repair, environment, current));
   }
 
   @Test
@@ -920,7 +1036,7 @@ class LauncherIT {
 
   /** A checkout with nothing in it but what the script looks at, and a Maven that does as told. */
   private void fakeCheckout(Path checkout, String maven) throws IOException {
-    for (String module : List.of("format", "analysis", "cli")) {
+    for (String module : List.of("format", "analysis", "cli", "repair")) {
       Files.createDirectories(checkout.resolve(module + "/src/main/java"));
       Files.createFile(checkout.resolve(module + "/pom.xml"));
       Files.createFile(checkout.resolve(module + "/src/main/java/A.java"));
@@ -929,8 +1045,9 @@ class LauncherIT {
     Files.createDirectories(checkout.resolve("docs/findings"));
     Files.createDirectories(checkout.resolve("docs/schema"));
     Files.createDirectory(checkout.resolve("bin"));
-    Files.copy(distribution.resolve("bin/logdiff"), checkout.resolve("bin/logdiff"));
-    executable(checkout.resolve("bin/logdiff"));
+    for (String launcher : List.of("bin/logdiff", "bin/logdiff-repair")) {
+      executable(Files.copy(distribution.resolve(launcher), checkout.resolve(launcher)));
+    }
     Path tools = Files.createDirectory(folder.resolve("tools"));
     Path mvn = tools.resolve("mvn");
     Files.writeString(
@@ -955,9 +1072,20 @@ class LauncherIT {
   }
 
   private Path toolsWithoutJava() throws IOException {
-    Path tools = Files.createDirectory(folder.resolve("few tools"));
+    Path tools = Files.createTempDirectory(folder, "few tools");
     for (String tool :
-        List.of("bash", "env", "readlink", "stat", "mkdir", "mktemp", "mv", "rm", "find", "cat")) {
+        List.of(
+            "bash",
+            "env",
+            "readlink",
+            "dirname",
+            "stat",
+            "mkdir",
+            "mktemp",
+            "mv",
+            "rm",
+            "find",
+            "cat")) {
       for (String directory : System.getenv("PATH").split(File.pathSeparator)) {
         Path found = Path.of(directory, tool);
         if (Files.isExecutable(found)) {

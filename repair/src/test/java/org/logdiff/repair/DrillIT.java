@@ -1,4 +1,4 @@
-package org.logdiff.cli;
+package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

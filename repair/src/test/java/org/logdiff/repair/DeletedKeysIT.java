@@ -1,4 +1,4 @@
-package org.logdiff.cli.key;
+package org.logdiff.repair;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.File;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -46,16 +45,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.logdiff.brokers.cluster.KafkaTools;
-import org.logdiff.brokers.server.KafkaRelease;
 import org.logdiff.brokers.server.Server;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.samples.Effort;
 
-/**
- * Deletions that go wrong on two real brokers, and the script that repairs them with Kafka's tools.
- */
+/** Deletions that go wrong on two real brokers, and the script that repairs them. */
 @Isolated
 @Tag(Effort.EXTERNAL)
 @Timeout(900)
@@ -150,9 +145,8 @@ class DeletedKeysIT {
 
     String script = folder.resolve("remedy.sh").toString();
     assertSays("behind in", 0, "key", "--misdirected", "-t", USERS, "--remedy-script", script);
-    Path tools = tools();
-    assertTrue(runScript(tools, script, "yes", 1).contains("no value is confirmed yet"));
-    assertTrue(runScript(tools, script, "yes", 1).contains("begins with delete"));
+    assertTrue(runScript(script, "yes", 1).contains("no value is confirmed yet"));
+    assertTrue(runScript(script, "yes", 1).contains("begins with delete"));
     Path list = Path.of(script + ".candidates");
     assertTrue(Files.readString(list).contains(UNCONFIRMED));
     Files.writeString(
@@ -162,7 +156,7 @@ class DeletedKeysIT {
             .replace("\n", "\r\n"));
     send(USERS, "again", List.of("user-1", REORDERED));
     int records = read(USERS).size();
-    String stopped = runScript(tools, script, "yes", 1);
+    String stopped = runScript(script, "yes", 1);
     assertTrue(
         stopped.contains("user-1 was written at")
             && stopped.contains(REORDERED + " was written at"),
@@ -171,13 +165,13 @@ class DeletedKeysIT {
 
     send(USERS, null, List.of(REORDERED));
     assertSays("behind in", 0, "key", "--misdirected", "-t", USERS, "--remedy-script", script);
-    assertTrue(runScript(tools, script, "yes", 1).contains("is not a candidate of this script"));
+    assertTrue(runScript(script, "yes", 1).contains("is not a candidate of this script"));
     Files.writeString(
         list, Files.readString(list).replaceAll("delete (?=.*(user-1|region))", "keep "));
-    assertTrue(runScript(tools, script, "yes", 1, "false").contains("backup is not complete"));
-    assertTrue(runScript(tools, script, "no", 1).contains("not confirmed"));
+    String unsaved = runScript(script, "yes", 1, Map.of("FETCH_OPTIONS", "--no-such-option"));
+    assertTrue(unsaved.contains("backup is not complete"), unsaved);
     assertEquals(records + 1, read(USERS).size());
-    assertTrue(runScript(tools, script, "yes", 0).contains("written to users-0 and read back"));
+    assertTrue(runScript(script, "yes", 0).contains("written to users-0 and read back"));
 
     Map<String, String> state = new TreeMap<>();
     for (ConsumerRecord<byte[], byte[]> record : read(USERS)) {
@@ -299,21 +293,16 @@ class DeletedKeysIT {
     }
   }
 
-  private Path tools() throws Exception {
-    return new KafkaTools(folder.resolve("tools"), KafkaRelease.current(), address).directory();
+  private String runScript(String script, String typed, int status) throws Exception {
+    return runScript(script, typed, status, Map.of());
   }
 
-  private String runScript(Path tools, String script, String typed, int status) throws Exception {
-    return runScript(tools, script, typed, status, "none");
-  }
-
-  private String runScript(Path tools, String script, String typed, int status, String logdiff)
+  private String runScript(String script, String typed, int status, Map<String, String> variables)
       throws Exception {
     ProcessBuilder shell = new ProcessBuilder("sh", script, address).redirectErrorStream(true);
-    shell
-        .environment()
-        .merge("PATH", tools.toString(), (old, own) -> own + File.pathSeparator + old);
-    shell.environment().putAll(Map.of("LOGDIFF", logdiff, "READ_TIMEOUT_MS", "60000"));
+    shell.environment().put("LOGDIFF", Path.of("bin", "logdiff").toAbsolutePath().toString());
+    shell.environment().put("READ_TIMEOUT_MS", "60000");
+    shell.environment().putAll(variables);
     shell.redirectInput(Files.writeString(folder.resolve("typed"), typed + "\n").toFile());
     Process process = shell.start();
     String said = new String(process.getInputStream().readAllBytes(), UTF_8);

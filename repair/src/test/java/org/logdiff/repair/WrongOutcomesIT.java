@@ -1,4 +1,4 @@
-package org.logdiff.cli;
+package org.logdiff.repair;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -6,16 +6,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.logdiff.brokers.trial.ShortRepairTrial;
+import org.logdiff.brokers.trial.WrongOutcomesTrial;
 import org.logdiff.samples.Effort;
 
-/** The trial {@code short-repair}, on three real brokers. The trial has the assertions. */
+/** The trial {@code wrong-outcomes}, on two real brokers. The trial has the assertions. */
 @Tag(Effort.EXTERNAL)
 @Timeout(1200)
-class ShortRepairIT {
+class WrongOutcomesIT {
   @Test
-  void thePrintedCommandsRepairEveryReplicaAndHarmNoConsumer(
+  void thePrintedCommandsGetEveryCommittedRecordBack(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
-    ShortRepairTrial.run(folder, Path.of("bin", "logdiff"));
+    WrongOutcomesTrial.run(folder, Path.of("bin", "logdiff"));
   }
 }

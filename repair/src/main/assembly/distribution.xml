@@ -41,8 +41,13 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${logdiff.lib}/native</directory>
-      <outputDirectory>lib/native</outputDirectory>
+      <!-- The folder that cli has filled, because this module could resolve other versions than the manifest of logdiff-cli.jar names. -->
+      <directory>${logdiff.lib}</directory>
+      <outputDirectory>lib</outputDirectory>
+      <includes>
+        <include>*.jar</include>
+        <include>native/**</include>
+      </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
@@ -53,15 +58,6 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
-  <dependencySets>
-    <dependencySet>
-      <outputDirectory>lib</outputDirectory>
-      <outputFileNameMapping>${artifact.artifactId}-${artifact.version}.${artifact.extension}</outputFileNameMapping>
-      <useProjectArtifact>false</useProjectArtifact>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </dependencySet>
-  </dependencySets>
   <files>
     <file>
       <source>${project.basedir}/../bin/logdiff</source>
@@ -74,9 +70,9 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${logdiff.lib}/logdiff-cli.jar</source>
-      <outputDirectory>lib</outputDirectory>
-      <fileMode>0644</fileMode>
+      <source>${project.basedir}/../bin/logdiff-repair</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
     </file>
   </files>
 </assembly>
