@@ -57,10 +57,11 @@ scratch:
   size: 50Gi
   storageClass: ""
 
-# A pod with Kafka's tools, for the commands and the repair script of the status page. It runs only
-# after you have started it, and shares the values resources, env, extraVolumes and the like with watch.
+# A pod with logdiff-repair and Kafka's tools, for the repair script and the commands of the status page. It runs
+# only after you have started it, and shares the values resources, env, extraVolumes and the like with watch.
 repair:
-  # Turns it on. An image with bash, Java 17 or later and Kafka's tools in /opt/kafka/bin, such as that of Strimzi's brokers.
+  # Turns it on. An image with glibc, bash and Kafka's tools in /opt/kafka/bin, such as that of Strimzi's
+  # brokers. logdiff brings its own Java. An image without glibc needs Java 25 or later.
   image: ""
   # 1 starts the pod, and 0 stops it. If the status page's kubectl scale has started the pod, only kubectl scale stops it.
   replicas: 0

@@ -47,7 +47,19 @@ spec:
         - name: copy-logdiff
           image: {{ include "logdiff.image" . }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          command: [sh, -c, "mkdir -p /tmp/logdiff && cp -R /opt/logdiff/bin /opt/logdiff/lib /tmp/logdiff"]
+          # Kafka's image usually has too old a Java, so logdiff brings its own as the folder runtime.
+          # Some Javas have dangling links, at which cp fails, so the last line checks the copy.
+          command:
+            - sh
+            - -ec
+            - |
+              rm -rf /tmp/logdiff
+              mkdir /tmp/logdiff
+              cp -R /opt/logdiff/bin /opt/logdiff/lib /tmp/logdiff
+              PATH=/opt/logdiff/runtime/bin:${JAVA_HOME:+$JAVA_HOME/bin:}$PATH
+              java=$(readlink -f "$(command -v java)")
+              cp -RL "${java%/bin/java}" /tmp/logdiff/runtime || true
+              /tmp/logdiff/runtime/bin/java -version
           {{- include "logdiff.containerLimits" . | nindent 10 }}
           volumeMounts:
             - {name: scratch, mountPath: /tmp}

@@ -97,6 +97,8 @@ final class ChartPods {
     KafkaRelease copied =
         new KafkaRelease(stage.release().version(), String.join(File.pathSeparator, jars), false);
     new KafkaTools(work.resolve("kafka/bin"), copied, stage.bootstrapServers()).archiveClasses();
+    // The Java of Kafka's image is too old for logdiff. The tools here name their Java themselves.
+    KafkaTools.writeScript(work.resolve("kafka/bin/java"), "echo 'java.version = 21' >&2");
 
     // Without an address, so that no command for a pod can succeed on the host.
     host = new KafkaTools(work.resolve("bin"), copied, "");
@@ -109,7 +111,7 @@ final class ChartPods {
     host.run(
         """
         mkdir -p root paused logdiff/{bin,lib}
-        "$CHECKOUT/bin/logdiff" --version
+        "$CHECKOUT/bin/logdiff-repair" --version
         cp "$CHECKOUT"/bin/logdiff{,-repair} logdiff/bin
         cp -R "$CHECKOUT"/cli/target/lib/{*.jar,native} logdiff/lib
         chmod -R a+rX logdiff kafka
@@ -164,9 +166,7 @@ final class ChartPods {
             .toList()) {
       List<String> lines = new ArrayList<>(List.of(ROOT));
       lines.add(
-          container.get("image").asText().equals("kafka")
-              ? "attach kafka /opt/kafka"
-              : "attach logdiff /opt/logdiff");
+          hasKafkasImage(container) ? "attach kafka /opt/kafka" : "attach logdiff /opt/logdiff");
       for (JsonNode mount : container.get("volumeMounts")) {
         String volume = quoted(volume(pod, spec, mount.get("name").asText()));
         lines.add("chown " + user + " " + volume);
@@ -201,7 +201,8 @@ final class ChartPods {
   private static String variables(Path pod, JsonNode container) {
     Map<String, String> fields =
         Map.of("metadata.namespace", "kafka", "metadata.name", pod.getFileName().toString());
-    return "PATH=/opt/logdiff/bin:/usr/bin:/bin HOME=/ JAVA_HOME=\"$JDK\" LOGDIFF_ARCHIVE=off "
+    return (hasKafkasImage(container) ? "JAVA_HOME=/opt/kafka" : "JAVA_HOME=\"$JDK\"")
+        + " PATH=/opt/logdiff/bin:/usr/bin:/bin HOME=/ LOGDIFF_ARCHIVE=off "
         + container
             .path("env")
             .valueStream()
@@ -233,6 +234,10 @@ final class ChartPods {
       }
     }
     return folder;
+  }
+
+  private static boolean hasKafkasImage(JsonNode container) {
+    return container.get("image").asText().equals("kafka");
   }
 
   private static String nameOf(JsonNode resource) {
