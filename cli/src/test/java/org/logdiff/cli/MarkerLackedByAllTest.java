@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +73,7 @@ class MarkerLackedByAllTest {
       throws IOException {
     loseMarker(true, leavesEmptyBatch);
     for (int comparison = 0; comparison < 2; comparison++) {
-      Run run = expect(1, cluster.compare("--plan"), "CommitTransaction.java", " orders 0 1 ");
+      Run run = expect(1, cluster.compare("--plan"), "logdiff-repair commit", " orders 0 1 ");
       assertFalse(actions(run).contains("choose-values"), run.out());
       assertEquals(leavesEmptyBatch ? 3 : 1, run.gauge(ERRORS), run.metrics());
       assertFalse(run.metrics().contains("lost-end-marker"), run.metrics());
@@ -179,14 +178,12 @@ class MarkerLackedByAllTest {
     assertFalse(actions.contains("commit-transaction"), actions.toString());
   }
 
-  @Test
-  void theProgramCompilesWithKafkasClient() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"commit", "produce"})
+  void theOptionsOfEarlierPlansNameTheNewCommands(String command) {
     TestConsole test = TestConsole.pipe();
-    assertEquals(0, Program.run(test.console, "explain", "--commit-program"));
-    Path source = Files.writeString(folder.resolve("CommitTransaction.java"), test.out());
-    assertEquals(
-        0,
-        ToolProvider.getSystemJavaCompiler()
-            .run(null, null, null, "-proc:none", "--release=11", source.toString()));
+    assertEquals(2, Program.run(test.console, "explain", "--" + command + "-program"));
+    assertEquals("", test.out());
+    assertTrue(test.err().contains("logdiff-repair " + command), test.err());
   }
 }

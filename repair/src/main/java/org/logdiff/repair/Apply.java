@@ -58,8 +58,7 @@ final class Apply {
               "start",
               "%s@%s runs logdiff-repair %s on the plan %s: %s"
                   .formatted(
-                      variables.get("SUDO_USER").map(user -> user + " as ").orElse("")
-                          + System.getProperty("user.name"),
+                      variables.user(),
                       run.hostName(),
                       Build.current().version(),
                       file.plan().origin().planId(),

@@ -10,6 +10,8 @@ import org.logdiff.cli.command.Build;
 import org.logdiff.cli.compare.script.RepairPlan;
 import org.logdiff.cli.console.Console;
 import org.logdiff.repair.cluster.ClusterFailure;
+import org.logdiff.repair.commit.Commit;
+import org.logdiff.repair.produce.Produce;
 import org.logdiff.repair.run.Arguments;
 import org.logdiff.repair.run.BadArguments;
 import org.logdiff.repair.run.Outside;
@@ -24,10 +26,14 @@ public final class Repair {
   private static final String USAGE =
       """
       usage: logdiff-repair apply FILE [OPTION]... [HOST:PORT [CLIENT.PROPERTIES]]
+             logdiff-repair produce HOST:PORT CLIENT.PROPERTIES FILE [UNDONE_FILE [--delete-new-keys]]
+             logdiff-repair commit HOST:PORT CLIENT.PROPERTIES TOPIC PARTITION START_OFFSET
 
       This program changes a cluster, which logdiff itself never does.
 
-        apply   carries out a script of --plan-script or --remedy-script, as bash FILE does
+        apply     carries out a script of --plan-script or --remedy-script, as bash FILE does
+        produce   puts back the records of a JSON export that the log lacks
+        commit    commits a transaction whose COMMIT marker all replicas have lost
 
       Add --help to a command for its options.
       """;
@@ -69,6 +75,14 @@ public final class Repair {
           rest.equals(List.of("--help"))
               ? print(Arguments.usage(RepairPlan.Kind.PLAN), console)
               : Apply.run(rest, console, variables, outside);
+      case "produce" ->
+          rest.equals(List.of("--help"))
+              ? print(Produce.USAGE, console)
+              : new Produce(rest, console, variables, outside).run();
+      case "commit" ->
+          rest.equals(List.of("--help"))
+              ? print(Commit.USAGE, console)
+              : new Commit(rest, console, variables).run();
       case "--version" -> print(Build.current() + "\n", console);
       case "--help", "-h", "help" -> print(USAGE, console);
       default -> throw new BadArguments(USAGE);

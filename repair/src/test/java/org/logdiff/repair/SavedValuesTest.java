@@ -1,12 +1,11 @@
 package org.logdiff.repair;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.repair.Host.SERVER;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.logdiff.cli.Reports;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.repair.Host.Run;
 import org.logdiff.repair.ModelCluster.Answer;
+import org.logdiff.repair.produce.ListedLog;
 import org.logdiff.samples.Effort;
 
 /**
@@ -90,7 +90,7 @@ class SavedValuesTest {
     }
     assertTrue(cluster.changes.contains(REBUILD));
     assertEquals(1, calls("collect --whole"));
-    assertEquals(List.of("only-here " + AWKWARD, "changed new"), records(savedFile()));
+    assertEquals(List.of("only-here " + AWKWARD, "changed new"), produced(savedFile()));
   }
 
   @Test
@@ -157,10 +157,10 @@ class SavedValuesTest {
     }
   }
 
-  private static List<String> records(Path values) throws IOException {
-    return new ObjectMapper()
-        .readerFor(JsonNode.class).<JsonNode>readValues(values.toFile()).readAll().stream()
-            .map(line -> line.at("/key").asText() + " " + line.at("/value").asText())
+  private List<String> produced(Path values) throws IOException {
+    return new ListedLog(directory.resolve("journal"))
+        .produce(values, null).stream()
+            .map(each -> each.key() + " " + new String(each.value(), UTF_8))
             .toList();
   }
 }

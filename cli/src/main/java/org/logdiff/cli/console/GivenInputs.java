@@ -162,7 +162,7 @@ public final class GivenInputs {
   public Command stating(Command command) {
     List<String> parts = new ArrayList<>(command.parts());
     int place = placeOfEvidence(parts);
-    boolean fetches = parts.get(0).startsWith("logdiff") && has(command, CLUSTER + " \"$");
+    boolean fetches = isLogdiff(parts.get(0)) && has(command, CLUSTER + " \"$");
     if (place < 0 && !fetches && !parts.get(0).equals("logdiff start")) {
       return command;
     }
@@ -189,6 +189,11 @@ public final class GivenInputs {
     }
     parts.addAll(Math.max(place, 1) + 1, stated);
     return command.withParts(parts);
+  }
+
+  /** Whether the first part of a command starts logdiff, and not logdiff-repair. */
+  static boolean isLogdiff(String program) {
+    return program.equals("logdiff") || program.startsWith("logdiff ");
   }
 
   /** The index of the part that stands for directories; -1 if there is none. */

@@ -115,7 +115,7 @@ public record Prompt(
       parts.add(0, COMPARISON);
     }
     String name = parts.get(0).split(" ", 2)[0];
-    if (!program.startsWith("logdiff")
+    if (!GivenInputs.isLogdiff(program)
         || !commands.contains(name)
         || general.text().contains("$")) {
       return Optional.empty();

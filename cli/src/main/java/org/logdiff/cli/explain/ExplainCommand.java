@@ -1,8 +1,6 @@
 package org.logdiff.cli.explain;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,17 +47,11 @@ public final class ExplainCommand implements Callable<Integer> {
       description = "List all findings, one per line. The default without arguments.")
   private boolean list;
 
-  @Option(
-      names = "--commit-program",
-      description =
-          "Print the Java program with which a plan commits a transaction whose COMMIT marker all"
-              + " replicas lack. logdiff does not run the program.")
+  // Plans that earlier releases have printed still name these two options.
+  @Option(names = "--commit-program", hidden = true)
   private boolean commitProgram;
 
-  @Option(
-      names = "--produce-program",
-      description =
-          "Print the Java program that produces the records of a JSON export that the log lacks.")
+  @Option(names = "--produce-program", hidden = true)
   private boolean produceProgram;
 
   @Mixin private FormOptions form;
@@ -81,10 +73,10 @@ public final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (commitProgram) {
-      return printProgram("--commit-program", "CommitTransaction");
+      return replaced("--commit-program", "CommitTransaction", "commit");
     }
     if (produceProgram) {
-      return printProgram("--produce-program", "ProduceRecords");
+      return replaced("--produce-program", "ProduceRecords", "produce");
     }
     if (list && !ids.isEmpty()) {
       throw problem("--list takes no arguments");
@@ -112,14 +104,11 @@ public final class ExplainCommand implements Callable<Integer> {
     return (written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 
-  private int printProgram(String option, String name) throws IOException {
-    if (spec.commandLine().getParseResult().matchedArgs().size() > 1) {
-      throw problem(option + " takes no arguments and no other option");
-    }
-    try (InputStream source = getClass().getResourceAsStream(name + ".java.txt")) {
-      console.out().print(new String(source.readAllBytes(), StandardCharsets.UTF_8));
-    }
-    return ExitStatus.CLEAN.code();
+  private int replaced(String option, String program, String command) {
+    console.complain(
+        "%s no longer exists. In place of kafka-run-class.sh %s.java, type this with the same arguments: logdiff-repair %s"
+            .formatted(option, program, command));
+    return ExitStatus.NOT_DONE.code();
   }
 
   private void show(List<FindingPage> pages, Appendable out) throws IOException {

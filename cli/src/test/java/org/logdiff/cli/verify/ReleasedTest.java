@@ -19,13 +19,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.cli.ProduceProgram;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.Released;
 import org.logdiff.cli.TestConsole;
@@ -356,57 +351,6 @@ class ReleasedTest {
     Set<String> gone = fields(documents(Files.readString(file)));
     gone.removeAll(fields(documents(today)));
     assertEquals(Set.of(), gone);
-  }
-
-  /** Once the cleaner has run, such a save is the only copy of what a wrong marker has cost. */
-  @ParameterizedTest
-  @MethodSource("savedTransactions")
-  void aSavedTransactionUndoesEitherWrongMarker(Path saved, @TempDir Path work) throws Exception {
-    Path replaced = saved.resolveSibling("foo-0.1000-2.replaced.jsonl");
-    try (ProduceProgram program = new ProduceProgram(work)) {
-      assertEquals(
-          List.of("ghost=never committed", "balance=999", "address=null", "order-7=paid"),
-          produced(program, saved, null, servedAsIn(replaced)));
-      assertEquals(
-          List.of("balance=100", "address=Main Street 1"),
-          produced(program, replaced, saved, servedAsIn(saved)));
-    }
-  }
-
-  private static List<String> produced(
-      ProduceProgram program, Path file, Path undone, List<ConsumerRecord<byte[], byte[]>> log)
-      throws ReflectiveOperationException {
-    Map<String, String> compacted = Map.of("cleanup.policy", "compact", "retention.ms", "-1");
-    return program.run(file, undone, compacted, log).stream()
-        .map(record -> text(record.key()) + "=" + text(record.value()))
-        .toList();
-  }
-
-  private static String text(byte[] bytes) {
-    return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
-  }
-
-  private static byte[] bytes(JsonNode text) {
-    return text.isNull() ? null : text.asText().getBytes(StandardCharsets.UTF_8);
-  }
-
-  /** A log that has exactly the records of an export. */
-  private static List<ConsumerRecord<byte[], byte[]>> servedAsIn(Path export) throws IOException {
-    return documents(Files.readString(export)).stream()
-        .map(line ->
-            new ConsumerRecord<>(
-                "foo",
-                0,
-                line.get("offset").asLong(),
-                line.get("timestamp").asLong(),
-                TimestampType.CREATE_TIME,
-                0,
-                0,
-                bytes(line.get("key")),
-                bytes(line.get("value")),
-                new RecordHeaders(),
-                Optional.of(0)))
-        .toList();
   }
 
   @ParameterizedTest

@@ -308,7 +308,8 @@ public final class KafkaCluster implements Cluster {
     }
   }
 
-  private static <T> T await(KafkaFuture<T> answer) {
+  /** Throws what the request has failed with. */
+  public static <T> T await(KafkaFuture<T> answer) {
     try {
       return answer.get();
     } catch (ExecutionException e) {

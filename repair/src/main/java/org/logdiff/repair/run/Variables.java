@@ -49,6 +49,11 @@ public record Variables(Map<String, String> environment) {
     readTimeout();
   }
 
+  /** Who runs the program, for the log. */
+  public String user() {
+    return get("SUDO_USER").map(user -> user + " as ").orElse("") + System.getProperty("user.name");
+  }
+
   public int batchPartitions() {
     return number("BATCH_PARTITIONS", 1, RebuildBatches.PARTITIONS);
   }

@@ -69,6 +69,15 @@ record Batch(
     return attempts.isEmpty() || attempts.get(attempts.size() - 1).isInLog();
   }
 
+  /** The copy of a producer's record is left out, so that it counts as that producer's. */
+  OffsetSet ownOffsets() {
+    OffsetSet offsets = new OffsetSet();
+    attempts.stream()
+        .filter(each -> each.isInLog() && !each.isCopy())
+        .forEach(each -> offsets.add(each.offset(), each.offset()));
+    return offsets;
+  }
+
   String text() {
     return "%s\t%s\t%s\t%s\t%s\n"
             .formatted(job, partition.topic(), partition.partition(), topicId, checkedOffset)

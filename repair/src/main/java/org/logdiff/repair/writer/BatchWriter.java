@@ -54,14 +54,33 @@ final class BatchWriter {
     endOffset = batch.checkedOffset();
   }
 
-  /** After a failure the batch stays in the journal, because a record may still arrive. */
-  void write(List<Message> messages, long checkedOffset) throws IOException {
+  /** A record of the waiting batch can appear at any moment, and must not pass for a producer's. */
+  static BatchWriter next(
+      Session session, String job, TopicPartition partition, TopicRules topic, long checkedOffset)
+      throws IOException {
+    Optional<Batch> waiting = session.journal().waiting(partition);
+    Batch batch =
+        new Batch(
+            job,
+            partition,
+            topic.id(),
+            waiting.map(Batch::checkedOffset).orElse(checkedOffset),
+            waiting.map(Batch::attempts).orElseGet(ArrayList::new));
+    return new BatchWriter(session, batch, topic);
+  }
+
+  /**
+   * After a failure the batch stays in the journal, because a record may still arrive.
+   *
+   * @param messages with the timestamps that they are to have
+   */
+  Leaders.Sent write(List<Message> messages, long checkedOffset) throws IOException {
     endOffset = checkedOffset;
     UNDER_WAY.lock();
     try {
-      Optional<String> failure = send(messages, false);
+      Leaders.Sent sent = send(messages, false);
       resume();
-      check(failure);
+      return sent;
     } finally {
       UNDER_WAY.unlock();
     }
@@ -71,7 +90,7 @@ final class BatchWriter {
   static void endBetweenBatches(Consumer<String> out) {
     try {
       if (!UNDER_WAY.tryLock(END_WAIT_SECONDS, TimeUnit.SECONDS)) {
-        out.accept("The writer ends before its records are read back. Run the script again soon.");
+        out.accept("The writer ends before its records are read back. Run this again soon.");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -84,18 +103,22 @@ final class BatchWriter {
     session.journal().finish(batch);
   }
 
-  private void check(Optional<String> failure) throws IOException {
-    if (failure.isPresent()) {
-      throw new IOException("a record could not be written to " + partition + ": " + failure.get());
+  /** The offsets of the writer's records, without the copies of producers' records. */
+  OffsetSet ownOffsets() {
+    return batch.ownOffsets();
+  }
+
+  void check(Leaders.Sent sent) throws IOException {
+    if (sent.failure().isPresent()) {
+      throw new IOException(
+          "a record could not be written to " + partition + ": " + sent.failure().get());
     }
   }
 
-  private Optional<String> send(List<Message> messages, boolean areCopies) throws IOException {
-    long nowMs = System.currentTimeMillis();
-    List<Message> stamped = messages.stream().map(each -> topic.stamped(each, nowMs)).toList();
+  private Leaders.Sent send(List<Message> messages, boolean areCopies) throws IOException {
     List<Attempt> attempts = batch.attempts();
     int first = attempts.size();
-    for (Message each : stamped) {
+    for (Message each : messages) {
       attempts.add(
           new Attempt(
               each.key(),
@@ -106,23 +129,14 @@ final class BatchWriter {
               Leaders.UNACKNOWLEDGED));
     }
     session.journal().save(batch);
-    long tombstones = stamped.stream().filter(each -> each.value() == null).count();
-    session
-        .log()
-        .accept(
-            "%s: writes %s and %s%s"
-                .formatted(
-                    partition,
-                    Tally.count(stamped.size() - tombstones, "value"),
-                    Tally.count(tombstones, "tombstone"),
-                    areCopies ? ", which repeat records of producers" : ""));
-    Leaders.Sent sent = leaders.send(partition, stamped);
-    for (int i = 0; i < stamped.size(); i++) {
+    Leaders.Sent sent =
+        session.send(partition, messages, areCopies ? ", which repeat records of producers" : "");
+    for (int i = 0; i < messages.size(); i++) {
       attempts.set(first + i, attempts.get(first + i).at(sent.offsets().get(i)));
     }
     attempts.removeIf(each -> each.offset() == Leaders.REJECTED);
     session.journal().save(batch);
-    return sent.failure();
+    return sent;
   }
 
   private void restoreOverwritten() throws IOException {
@@ -166,7 +180,7 @@ final class BatchWriter {
       }
     }
     throw new IOException(
-        "producers keep writing the same keys of " + partition + " as the script");
+        "producers keep writing the same keys of " + partition + " as the writer");
   }
 
   /** Looks for the records whose acknowledgement was lost in a kill or a timeout. */
@@ -267,7 +281,10 @@ final class BatchWriter {
             "  Have the topic's team check that key. With LogAppendTime, the record of the interrupted run cannot be distinguished from an equal record of a producer.");
       }
     }
-    check(send(overwritten.stream().map(Produced::message).toList(), true));
+    long nowMs = System.currentTimeMillis();
+    check(
+        send(
+            overwritten.stream().map(each -> topic.stamped(each.message(), nowMs)).toList(), true));
   }
 
   private void awaitTransactions(long stableOffset) throws IOException {
@@ -276,7 +293,7 @@ final class BatchWriter {
         partition, stableOffset);
     if (!leaders.awaitStable(partition, stableOffset + 1, session.longWait())) {
       throw new IOException(
-          "the transaction at offset %s of %s is still open (WAIT_SECONDS), and the script's record may hide a producer's record until the next run"
+          "the transaction at offset %s of %s is still open (WAIT_SECONDS), and the writer's record may hide a producer's record until the next run"
               .formatted(stableOffset, partition));
     }
   }

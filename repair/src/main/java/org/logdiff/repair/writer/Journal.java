@@ -102,16 +102,13 @@ final class Journal {
     Files.move(fresh, batchFile, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** The copy of a producer's record is not noted, so that it counts as that producer's. */
   void finish(Batch batch) throws IOException {
-    OffsetSet offsets = new OffsetSet();
-    batch.attempts().stream()
-        .filter(each -> each.isInLog() && !each.isCopy())
-        .forEach(each -> offsets.add(each.offset(), each.offset()));
     String prefix = prefix(batch.job(), batch.partition(), batch.topicId());
     StringBuilder lines = new StringBuilder();
     // The line break before and the full stop behind make a line harmless that was cut short.
-    offsets.forEachRange((first, last) -> lines.append("\n" + prefix + first + " " + last + " ."));
+    batch
+        .ownOffsets()
+        .forEachRange((first, last) -> lines.append("\n" + prefix + first + " " + last + " ."));
     write(writtenFile, lines.toString(), StandardOpenOption.APPEND);
     if (batch.isSettled()) {
       drop(batch);

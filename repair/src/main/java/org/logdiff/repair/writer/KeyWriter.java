@@ -84,6 +84,19 @@ public final class KeyWriter {
     }
   }
 
+  /** Completes an interrupted batch, and keeps other writers out until the result is closed. */
+  public SequenceWriter sequences() throws IOException {
+    Closeable lock = session.journal().lock();
+    try {
+      completeBatches();
+      reportWaiting();
+      return new SequenceWriter(session, lock);
+    } catch (IOException | RuntimeException e) {
+      lock.close();
+      throw e;
+    }
+  }
+
   /** See {@link NewValues#find}. */
   public long countNewValues(Path rows, Map<TopicPartition, Long> searched) throws IOException {
     return new NewValues(session).find(rows, searched);

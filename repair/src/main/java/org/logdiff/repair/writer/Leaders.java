@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.row.Message;
@@ -22,6 +24,9 @@ public interface Leaders extends Closeable {
     void accept(long offset, Message message);
   }
 
+  /** A record of a log. Its key may be null. */
+  record Stored(long offset, int leaderEpoch, Message message) {}
+
   /** The offset of each record, and why any of them is not in the log. */
   record Sent(List<Long> offsets, Optional<String> failure) {}
 
@@ -30,6 +35,9 @@ public interface Leaders extends Closeable {
 
   long logStartOffset(TopicPartition partition);
 
+  /** Of the first record whose timestamp is not below the given one. */
+  OptionalLong offsetAt(TopicPartition partition, long timestampMs);
+
   /** The last stable offset or the high watermark. */
   long endOffset(TopicPartition partition, IsolationLevel isolation);
 
@@ -37,8 +45,26 @@ public interface Leaders extends Closeable {
   boolean awaitStable(TopicPartition partition, long offset, Duration patience) throws IOException;
 
   /** Reads all records from one offset up to another, which is left out, or fails. */
-  void read(TopicPartition partition, IsolationLevel isolation, long from, long to, Records into)
+  void readAll(
+      TopicPartition partition, IsolationLevel isolation, long from, long to, Consumer<Stored> into)
       throws IOException;
 
+  /** The same for the records that have a key. */
+  default void read(
+      TopicPartition partition, IsolationLevel isolation, long from, long to, Records into)
+      throws IOException {
+    readAll(
+        partition,
+        isolation,
+        from,
+        to,
+        record -> {
+          if (record.message().key() != null) {
+            into.accept(record.offset(), record.message());
+          }
+        });
+  }
+
+  /** The records keep their order, unless one is not {@link TopicRules#isSmall}. */
   Sent send(TopicPartition partition, List<Message> messages) throws IOException;
 }

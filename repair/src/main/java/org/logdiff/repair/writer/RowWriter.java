@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.row.Message;
 import org.logdiff.cli.row.Row;
@@ -15,10 +14,9 @@ import org.logdiff.repair.writer.WatchedKeys.State;
 
 /** Writes a file of rows in batches, and skips each key that was written since its decision. */
 final class RowWriter {
-  private static final int BATCH_ROWS = 5_000;
-  private static final int BATCH_BYTES = 4 << 20;
+  static final int BATCH_ROWS = 5_000;
+  static final int BATCH_BYTES = 4 << 20;
   private static final int PROGRESS_BATCHES = 10;
-  private static final int MOST_WAITS = 10;
 
   private final Session session;
   private final String job;
@@ -29,9 +27,6 @@ final class RowWriter {
   private long openRows;
   private long batches;
   private boolean hasSkipped;
-
-  /** The last stable offset of the present partition for which waiting was in vain. */
-  private long stuckOffset;
 
   RowWriter(Session session, String job, boolean isDryRun) {
     this.session = session;
@@ -46,9 +41,8 @@ final class RowWriter {
       while (rows.peek() != null) {
         TopicPartition partition = rows.peek().partition();
         Tally tally = new Tally();
-        stuckOffset = -1;
         while (rows.peek() != null && rows.peek().partition().equals(partition)) {
-          write(new WatchedKeys(session, job, ahead), rows, tally);
+          write(watch(ahead), rows, tally);
         }
         tally.report(session, partition, isDryRun);
       }
@@ -69,6 +63,21 @@ final class RowWriter {
       session.writable(each.getKey().topic());
       session.endOffsetFrom(each.getKey(), each.getValue());
     }
+  }
+
+  /** Takes as many of the next rows as are of one partition and fit into the heap. */
+  private WatchedKeys watch(RowReader rows) throws IOException {
+    TopicPartition partition = rows.peek().partition();
+    WatchedKeys watched = new WatchedKeys(session, job, partition);
+    long heapBytes = 0;
+    while (heapBytes < WatchedKeys.MOST_HEAP_BYTES
+        && rows.peek() != null
+        && rows.peek().partition().equals(partition)) {
+      Row row = rows.take();
+      watched.add(row.message().key(), row.sinceOffset());
+      heapBytes += WatchedKeys.heapBytes(row);
+    }
+    return watched;
   }
 
   private void write(WatchedKeys watched, RowReader rows, Tally tally) throws IOException {
@@ -93,14 +102,14 @@ final class RowWriter {
     TopicRules topic = session.writable(partition.topic());
     watched.catchUp();
     if (!isDryRun) {
-      awaitTransactions(watched, rows);
+      watched.awaitTransactions(rows.stream().map(Row::message).toList());
     }
     List<Message> due = new ArrayList<>();
     for (Row row : rows) {
       State state = watched.stateOf(row);
       tally.add(row.message(), state, topic);
       if (state == State.DUE) {
-        due.add(row.message());
+        due.add(topic.stamped(row.message(), System.currentTimeMillis()));
       } else if (state == State.WRITTEN_SINCE) {
         hasSkipped = true;
       } else if (state == State.OPEN) {
@@ -110,34 +119,9 @@ final class RowWriter {
       }
     }
     if (!isDryRun && !due.isEmpty()) {
-      // A record of the waiting batch can appear at any moment, and must not pass for a producer's.
-      Optional<Batch> waiting = session.journal().waiting(partition);
-      Batch batch =
-          new Batch(
-              job,
-              partition,
-              topic.id(),
-              waiting.map(Batch::checkedOffset).orElse(watched.checkedOffset()),
-              waiting.map(Batch::attempts).orElseGet(ArrayList::new));
-      new BatchWriter(session, batch, topic).write(due, watched.checkedOffset());
-    }
-  }
-
-  /** Most transactions end within moments, and after an abort the key still needs its record. */
-  private void awaitTransactions(WatchedKeys watched, List<Row> rows) throws IOException {
-    for (int waits = 0;
-        waits < MOST_WAITS
-            && watched.stableOffset() != stuckOffset
-            && rows.stream().anyMatch(row -> watched.stateOf(row) == State.OPEN);
-        waits++) {
-      boolean hasEnded =
-          session
-              .leaders()
-              .awaitStable(rows.get(0).partition(), watched.checkedOffset(), session.shortWait());
-      watched.catchUp();
-      if (!hasEnded) {
-        stuckOffset = watched.stableOffset();
-      }
+      BatchWriter writer =
+          BatchWriter.next(session, job, partition, topic, watched.checkedOffset());
+      writer.check(writer.write(due, watched.checkedOffset()));
     }
   }
 }

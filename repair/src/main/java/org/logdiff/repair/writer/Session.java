@@ -2,10 +2,12 @@ package org.logdiff.repair.writer;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.cli.row.Message;
 
 /**
  * What the parts of one run of the writer share.
@@ -38,6 +40,20 @@ record Session(
           "this client is not authorized: it lacks the ACL Write on topic " + name);
     }
     return topic;
+  }
+
+  /** The log names each batch before it is sent. */
+  Leaders.Sent send(TopicPartition partition, List<Message> messages, String remark)
+      throws IOException {
+    long tombstones = messages.stream().filter(each -> each.value() == null).count();
+    log.accept(
+        "%s: writes %s and %s%s"
+            .formatted(
+                partition,
+                Tally.count(messages.size() - tombstones, "value"),
+                Tally.count(tombstones, "tombstone"),
+                remark));
+    return leaders.send(partition, messages);
   }
 
   /** The high watermark, which cannot be below an offset that the replicas once reached. */

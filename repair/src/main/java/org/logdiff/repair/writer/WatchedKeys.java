@@ -2,12 +2,12 @@ package org.logdiff.repair.writer;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.row.Message;
 import org.logdiff.cli.row.Row;
-import org.logdiff.cli.row.RowReader;
 
 /** Follows a partition's log, and knows what has happened to some keys since their decision. */
 final class WatchedKeys {
@@ -15,6 +15,7 @@ final class WatchedKeys {
   static final long MOST_HEAP_BYTES = 64 << 20;
 
   private static final int ENTRY_BYTES = 150;
+  private static final int MOST_WAITS = 10;
 
   /** What the writer does with a row. */
   enum State {
@@ -39,31 +40,34 @@ final class WatchedKeys {
   private final Session session;
   private final TopicPartition partition;
   private final OffsetSet own;
+  private final long logStartOffset;
   private final long retainedOffset;
   private int rowCount;
   private long stableOffset = Long.MAX_VALUE;
   private long checkedOffset;
 
-  /** Takes as many of the next rows as are of one partition and fit into the heap. */
-  WatchedKeys(Session session, String job, RowReader rows) throws IOException {
+  /** The last stable offset for which waiting was in vain. */
+  private long stuckOffset = -1;
+
+  WatchedKeys(Session session, String job, TopicPartition partition) throws IOException {
     this.session = session;
-    partition = rows.peek().partition();
+    this.partition = partition;
     TopicRules topic = session.writable(partition.topic());
     own = session.journal().written(job, partition, topic.id());
-    long heapBytes = 0;
-    while (heapBytes < MOST_HEAP_BYTES
-        && rows.peek() != null
-        && rows.peek().partition().equals(partition)) {
-      Row row = rows.take();
-      keys.computeIfAbsent(row.message().key(), key -> new History()).sinceOffset =
-          row.sinceOffset();
-      stableOffset = Math.min(stableOffset, row.sinceOffset());
-      heapBytes += heapBytes(row);
-      rowCount++;
-    }
-    long logStartOffset = session.leaders().logStartOffset(partition);
-    stableOffset = Math.max(stableOffset, logStartOffset);
+    logStartOffset = session.leaders().logStartOffset(partition);
     retainedOffset = topic.hasRetention() ? logStartOffset : -1;
+  }
+
+  /** All keys are added before the log is read. */
+  void add(String key, long sinceOffset) {
+    keys.computeIfAbsent(key, _ -> new History()).sinceOffset = sinceOffset;
+    stableOffset = Math.max(Math.min(stableOffset, sinceOffset), logStartOffset);
+    rowCount++;
+  }
+
+  /** For a key that gets several records, of which the first must not pass for a producer's. */
+  void addOwn(OffsetSet offsets) {
+    offsets.forEachRange(own::add);
   }
 
   static long heapBytes(Row row) {
@@ -76,10 +80,6 @@ final class WatchedKeys {
 
   long checkedOffset() {
     return checkedOffset;
-  }
-
-  long stableOffset() {
-    return stableOffset;
   }
 
   /** Reads up to the present end of the log. A record of an aborted transaction does not count. */
@@ -105,9 +105,25 @@ final class WatchedKeys {
         (offset, message) -> note(offset, message, false));
   }
 
+  /** Most transactions end within moments, and after an abort the key still needs its record. */
+  void awaitTransactions(List<Message> messages) throws IOException {
+    for (int waits = 0;
+        waits < MOST_WAITS
+            && stableOffset != stuckOffset
+            && messages.stream().anyMatch(each -> stateOf(each.key()) == State.OPEN);
+        waits++) {
+      boolean hasEnded =
+          session.leaders().awaitStable(partition, checkedOffset, session.shortWait());
+      catchUp();
+      if (!hasEnded) {
+        stuckOffset = stableOffset;
+      }
+    }
+  }
+
   private void note(long offset, Message message, boolean isCommitted) {
     History key = keys.get(message.key());
-    if (key == null || offset < key.sinceOffset) {
+    if (key == null || !NewerRecords.isNewer(offset, key.sinceOffset)) {
       return;
     }
     if (own.contains(offset)) {
@@ -122,17 +138,27 @@ final class WatchedKeys {
     }
   }
 
-  State stateOf(Row row) {
-    History key = keys.get(row.message().key());
+  /** Going by the records of producers alone. */
+  State stateOf(String name) {
+    History key = keys.get(name);
     if (key.isWrittenSince) {
       return State.WRITTEN_SINCE;
-    } else if (key.lastOwnOffset >= 0 && key.lastOwnDigest == row.message().digest()) {
-      return State.ALREADY_WRITTEN;
-    } else if (key.lastUnstableOffset >= stableOffset) {
-      return State.OPEN;
     }
-    return row.message().value() != null && row.sinceOffset() <= retainedOffset
+    return key.lastUnstableOffset >= stableOffset ? State.OPEN : State.DUE;
+  }
+
+  State stateOf(Row row) {
+    History key = keys.get(row.message().key());
+    State state = stateOf(row.message().key());
+    if (state != State.WRITTEN_SINCE
+        && key.lastOwnOffset >= 0
+        && key.lastOwnDigest == row.message().digest()) {
+      return State.ALREADY_WRITTEN;
+    }
+    return state == State.DUE
+            && row.message().value() != null
+            && row.sinceOffset() <= retainedOffset
         ? State.EXPIRED
-        : State.DUE;
+        : state;
   }
 }

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.repair.writer.WriterRun.row;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,18 +18,13 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import kafka.server.KafkaConfig;
-import kafka.server.KafkaRaftServer;
-import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +36,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.brokers.server.Server;
 import org.logdiff.cli.row.Escaped;
 import org.logdiff.cli.row.Message;
 import org.logdiff.cli.row.Row;
@@ -60,7 +52,7 @@ class KeyWriterIT {
   private static final Executable NOTHING = () -> {};
   private static final Properties CLIENT = new Properties();
 
-  private static KafkaRaftServer broker;
+  private static OneBroker broker;
   private static Admin admin;
   private static Clients clients;
   private static KafkaLeaders leaders;
@@ -77,27 +69,8 @@ class KeyWriterIT {
 
   @BeforeAll
   static void start(@TempDir Path home) throws Exception {
-    String address = Server.freeAddress();
-    String controller = Server.freeAddress();
-    Map<String, String> settings = new HashMap<>();
-    settings.put("node.id", "1");
-    settings.put("process.roles", "broker,controller");
-    settings.put("log.dirs", home.resolve("kafka").toString());
-    settings.put("controller.quorum.voters", "1@" + controller);
-    settings.put("controller.listener.names", "CONTROLLER");
-    settings.put("listeners", "PLAINTEXT://" + address + ",CONTROLLER://" + controller);
-    settings.put("log.cleaner.dedupe.buffer.size", "2097152");
-    settings.put("log.cleanup.policy", "compact");
-    settings.put("transaction.state.log.num.partitions", "1");
-    settings.put("transaction.state.log.replication.factor", "1");
-    settings.put("transaction.state.log.min.isr", "1");
-    settings.put("broker.session.timeout.ms", "60000");
-    settings.put("initial.broker.registration.timeout.ms", "300000");
-    String file = Server.writeSettings(home.resolve("properties"), settings).toString();
-    String[] format = {"format", "--config", file, "--cluster-id", Uuid.randomUuid().toString()};
-    StorageTool.execute(format, new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));
-    broker = new KafkaRaftServer(new KafkaConfig(settings), Time.SYSTEM);
-    broker.startup();
+    broker = new OneBroker(home);
+    String address = broker.address;
     CLIENT.put("bootstrap.servers", address);
     admin = Admin.create(CLIENT);
     plain = new KafkaProducer<>(CLIENT, new StringSerializer(), new StringSerializer());
@@ -119,8 +92,7 @@ class KeyWriterIT {
     plain.close();
     transactional.close();
     admin.close();
-    broker.shutdown();
-    broker.awaitShutdown();
+    broker.close();
   }
 
   @Test

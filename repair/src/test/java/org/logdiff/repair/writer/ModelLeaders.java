@@ -10,12 +10,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.logdiff.analysis.command.usage.DirectoryUsage.Records;
 import org.logdiff.cli.row.Escaped;
 import org.logdiff.cli.row.Message;
 
@@ -92,15 +93,18 @@ public final class ModelLeaders implements Leaders {
   /** What a consumer's store has, by escaped keys. */
   public Map<String, String> store(String topic) {
     Map<String, String> store = new TreeMap<>();
-    read(
+    readAll(
         new TopicPartition(topic, 0),
         IsolationLevel.READ_COMMITTED,
         0,
         log(topic).size(),
-        (offset, message) ->
+        record ->
             store.compute(
-                message.key(),
-                (key, was) -> message.value() == null ? null : new String(message.value(), UTF_8)));
+                record.message().key(),
+                (key, was) ->
+                    record.message().value() == null
+                        ? null
+                        : new String(record.message().value(), UTF_8)));
     return store;
   }
 
@@ -135,13 +139,22 @@ public final class ModelLeaders implements Leaders {
   }
 
   @Override
-  public void read(
-      TopicPartition partition, IsolationLevel isolation, long from, long to, Records into) {
+  public OptionalLong offsetAt(TopicPartition partition, long timestampMs) {
+    return OptionalLong.of(logStartOffset);
+  }
+
+  @Override
+  public void readAll(
+      TopicPartition partition,
+      IsolationLevel isolation,
+      long from,
+      long to,
+      Consumer<Stored> into) {
     for (long offset = from; offset < to; offset++) {
       Entry entry = log(partition.topic()).get((int) offset);
       if (entry.message() != null
           && (isolation == IsolationLevel.READ_UNCOMMITTED || entry.fate() == Fate.COMMITTED)) {
-        into.accept(offset, entry.message());
+        into.accept(new Stored(offset, 0, entry.message()));
       }
     }
   }

@@ -73,8 +73,8 @@ public enum NeededFact {
   TOPIC_IS_NOT_INTERNAL(EVIDENCE);
 
   /**
-   * For the script of {@code key --misdirected}. The other scripts and the commit program carry out
-   * steps of a plan.
+   * For the script of {@code key --misdirected}. The other scripts and logdiff-repair commit carry
+   * out steps of a plan.
    */
   public static final List<NeededFact> TO_DELETE_CANDIDATES =
       List.of(

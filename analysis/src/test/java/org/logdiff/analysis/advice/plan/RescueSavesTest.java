@@ -106,10 +106,9 @@ class RescueSavesTest {
               "now=.* && logdiff collect --whole .*",
               "logdiff export .*now.* --skip-open --out undone.jsonl",
               "logdiff export .*SAVED.* --skip-open --latest --out replaced.jsonl",
-              "logdiff explain --produce-program >ProduceRecords.java",
-              "kafka-run-class.sh ProduceRecords.java .* replaced.jsonl undone.jsonl",
-              "kafka-run-class.sh ProduceRecords.java .* replaced.jsonl",
-              "kafka-run-class.sh ProduceRecords.java .* undone.jsonl --delete-new-keys"),
+              "logdiff-repair produce .* replaced.jsonl undone.jsonl",
+              "logdiff-repair produce .* replaced.jsonl",
+              "logdiff-repair produce .* undone.jsonl --delete-new-keys"),
           commands(steps.get(steps.size() - 1).undo()).lines().toList());
     }
   }

@@ -72,6 +72,13 @@ public final class KafkaTools {
             "rootLogger.level=WARN",
             "rootLogger.appenderRef.err.ref=err"));
     writeScripts("");
+    // Plans print its commands among those of Kafka's tools.
+    String launcher = System.getProperty("logdiff.launcher");
+    if (launcher != null) {
+      writeScript(
+          directory.resolve("logdiff-repair"),
+          "exec '%s-repair' \"$@\"\n".formatted(Path.of(launcher).toAbsolutePath()));
+    }
   }
 
   /** From here on the commands use another listener, with these properties. */

@@ -56,7 +56,7 @@ final class MarkerLostOnAllReplicas implements Mishap {
   private void commitAsThePageSays(Scene scene) throws Exception {
     String page = scene.terminal.run("logdiff explain open-on-all-replicas", Map.of()).printed();
     for (String line :
-        page.lines().filter(each -> each.contains("CommitTransaction.java")).toList()) {
+        page.lines().filter(each -> each.contains("logdiff-repair commit")).toList()) {
       String command =
           line.replace(
               "HOST:PORT FILE foo 0 N",

@@ -114,6 +114,7 @@ final class Terminal {
     environment.put("KAFKA_OPTS", String.join(" ", archives.using(kind())));
     environment.putAll(archives.forLogdiff());
     environment.remove("COMMAND_CONFIG");
+    environment.put("XDG_STATE_HOME", cluster.directory.resolve("state").toString());
     // A batch must fit into the small segments of the drill's topics.
     environment.put(
         "KCAT_CONFIG",

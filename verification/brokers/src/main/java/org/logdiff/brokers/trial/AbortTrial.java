@@ -265,7 +265,6 @@ public final class AbortTrial implements AutoCloseable {
 
   /** The user may write markers, and at first may describe no transactional id. */
   private void commitsNothingThatIsHidden() throws Exception {
-    tools.run("logdiff explain --commit-program >CommitTransaction.java");
     grant(acl(ResourceType.CLUSTER, "kafka-cluster", AclOperation.ALL, AclPermissionType.ALLOW));
     commit("mirror 0 0").ends(1, "may not describe all transactional ids");
     grant(acl(ResourceType.TRANSACTIONAL_ID, "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW));
@@ -277,7 +276,7 @@ public final class AbortTrial implements AutoCloseable {
             AclOperation.DESCRIBE,
             AclPermissionType.DENY));
     commit("mirror 0 0").ends(1, "may not describe all transactional ids");
-    say("the commit program refused the running transaction, also while ACLs hid it");
+    say("logdiff-repair commit refused the running transaction, also while ACLs hid it");
   }
 
   private void grant(AclBinding acl) throws Exception {
@@ -290,8 +289,7 @@ public final class AbortTrial implements AutoCloseable {
 
   private Running commit(String arguments) throws Exception {
     return tools.start(
-        "kafka-run-class.sh CommitTransaction.java \"$BOOTSTRAP_SERVER\" \"$COMMAND_CONFIG\" "
-            + arguments);
+        "logdiff-repair commit \"$BOOTSTRAP_SERVER\" \"$COMMAND_CONFIG\" " + arguments);
   }
 
   private static AclBinding acl(

@@ -38,8 +38,7 @@ public final class CommitTrial {
   private static final long WAIT_MS = 600_000;
   private static final Pattern ERROR =
       Pattern.compile("logdiff_findings\\{.*topic=\"(\\w+)\",replica=\"([\\w-]+)\".*\"error\"");
-  private static final String PROGRAM =
-      "kafka-run-class.sh CommitTransaction.java \"$BOOTSTRAP_SERVER\" /dev/null ";
+  private static final String PROGRAM = "logdiff-repair commit \"$BOOTSTRAP_SERVER\" /dev/null ";
 
   private final Path work;
   private final Stage stage;
@@ -140,7 +139,6 @@ public final class CommitTrial {
       begin(partition, "first");
       stage.awaitReplicated(partition, 1, 2, 3);
     }
-    tools.run("logdiff explain --commit-program >CommitTransaction.java");
     tools.start(PROGRAM + "gone 0 1").ends(1, "is running a transaction in gone-0");
     pass("the program writes nothing while the transaction runs");
     stage.stop(2);

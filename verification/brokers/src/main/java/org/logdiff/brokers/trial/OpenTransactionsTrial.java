@@ -276,9 +276,9 @@ public final class OpenTransactionsTrial implements AutoCloseable {
                   true,
                   Files.readString(saved(plan, "unknown")).contains("first"),
                   "whether the record is saved");
-              plan.start("logdiff explain open-on-all-replicas").ends(0, "CommitTransaction.java");
+              plan.start("logdiff explain open-on-all-replicas").ends(0, "logdiff-repair commit");
               plan.start(
-                      "logdiff explain --commit-program >CommitTransaction.java; kafka-run-class.sh CommitTransaction.java \"$BOOTSTRAP_SERVER\" \"$COMMAND_CONFIG\" unknown 0 0")
+                      "logdiff-repair commit \"$BOOTSTRAP_SERVER\" \"$COMMAND_CONFIG\" unknown 0 0")
                   .ends(0, "Committed");
             })
         .follow();

@@ -267,7 +267,7 @@ public final class PodTrial {
     for (String line : said.replaceAll("\\\\\n *", "").lines().map(String::strip).toList()) {
       if (line.startsWith("kubectl ")) {
         host.run("set -o pipefail; TOPIC_NAMESPACE=kafka\n" + line);
-      } else if (line.matches(".*(logdiff export|CommitTransaction.java).*")) {
+      } else if (line.matches(".*(logdiff export|logdiff-repair commit).*")) {
         typeInto(repairShell, line).ends(0, "");
       }
     }

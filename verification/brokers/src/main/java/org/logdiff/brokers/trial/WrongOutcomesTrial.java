@@ -220,7 +220,7 @@ public final class WrongOutcomesTrial implements AutoCloseable {
   private void refuseBehindOpenTransaction() throws Exception {
     tools
         .start(
-            "KAFKA_OPTS=-Dwait.seconds=0 kafka-run-class.sh ProduceRecords.java \"$BOOTSTRAP_SERVER\" /dev/null \"$BACKUP_DIR\"/*/other-0.*")
+            "WAIT_SECONDS=0 logdiff-repair produce \"$BOOTSTRAP_SERVER\" /dev/null \"$BACKUP_DIR\"/*/other-0.*")
         .ends(1, "holds the last stable offset");
   }
 
@@ -241,11 +241,7 @@ public final class WrongOutcomesTrial implements AutoCloseable {
   private void runCommands(List<JsonNode> lists) throws Exception {
     for (JsonNode commands : lists) {
       for (JsonNode command : commands) {
-        // The program is printed only once, to save time.
-        if (!command.asText().endsWith(">ProduceRecords.java")
-            || Files.notExists(work.resolve("ProduceRecords.java"))) {
-          tools.run(command.asText());
-        }
+        tools.run(command.asText());
       }
     }
   }

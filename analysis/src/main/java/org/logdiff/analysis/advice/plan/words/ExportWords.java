@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.ExportedFile;
 import org.logdiff.analysis.advice.plan.ExportedFile.Producer;
 import org.logdiff.analysis.advice.plan.Nodes;
@@ -43,8 +44,8 @@ final class ExportWords {
   private static Advice incomplete() {
     return new AdviceBuilder("Go on only if you can do without the refused records")
         .say(
-            "This format cannot hold all records. The JSON export has them all, and the program of"
-                + " logdiff explain --produce-program sends them. logdiff salvage"
+            "This format cannot hold all records. The JSON export has them all, and"
+                + " logdiff-repair produce sends them. logdiff salvage"
                 + " keeps them too, but needs a stop of every broker that has the partition.")
         .build();
   }
@@ -127,6 +128,9 @@ final class ExportWords {
             : "";
     return new AdviceBuilder("Produce the records that are still wanted")
         .say(once + effect, commands)
+        .sayIf(
+            ExportedFile.requestBytes(files).isPresent(),
+            "The command compresses the records, because one may be above the topic's max.message.bytes otherwise. If it fails part way, a second run writes the earlier records twice. The safer way is to export JSON, and use logdiff-repair produce, which tries each codec and can be run again.")
         .risk(
             step.isForDeletedTopics()
                 ? "The consumer groups lost their offsets with the topic. They begin where"
@@ -159,7 +163,7 @@ final class ExportWords {
     Command command = TOOLS.consoleProducer().and("--topic " + topicOf(files.get(0)));
     command = waits ? command.and("--sync --timeout 0") : command;
     return command
-        .and(ifLarge(files, "--producer-property max.request.size="))
+        .and(ifLarge(files, "--compression-codec gzip", "--producer-property max.request.size="))
         .and(
             files.get(0).settings().stream()
                 .map(each -> "--property " + PosixShell.word(each))
@@ -176,13 +180,16 @@ final class ExportWords {
                 .stream()
                 .toList())
         .and("-X enable.idempotence=true")
-        .and(ifLarge(files, "-X message.max.bytes="))
+        .and(ifLarge(files, "-z gzip", "-X message.max.bytes="))
         .and(first.settings().stream().map(PosixShell::word).toList());
   }
 
-  private static List<String> ifLarge(List<ExportedFile> files, String limitOption) {
+  /** A broker applies its limit to the compressed batch, and a client to the record itself. */
+  private static List<String> ifLarge(
+      List<ExportedFile> files, String compression, String limitOption) {
     return ExportedFile.requestBytes(files).stream()
-        .mapToObj(bytes -> limitOption + bytes)
+        .boxed()
+        .flatMap(bytes -> Stream.of(compression, limitOption + bytes))
         .toList();
   }
 

@@ -300,11 +300,9 @@ public final class KafkaTools {
         .and("--start-offset " + startOffset);
   }
 
-  /**
-   * Kafka has no tool that commits, so this runs the program of {@code explain --commit-program}.
-   */
+  /** Kafka has no tool that commits. */
   Command commit(TopicPartition partition, long startOffset) {
-    return Command.of("kafka-run-class.sh CommitTransaction.java", server, properties)
+    return Command.of("logdiff-repair commit", server, properties)
         .and(PosixShell.word(partition.topic()) + " " + partition.partition() + " " + startOffset);
   }
 }

@@ -63,12 +63,12 @@ final class RescueSaveWords {
         collect(written, HostCommands.newFolder("fetched")));
     restore(written, advice);
     advice.toUndo(
-        "The program names the keys that had no value in the backup. Only if none of them should exist, delete them. To delete only some, first run both exports again with a KEY that matches only those.",
+        "logdiff-repair names the keys that had no value in the backup. Only if none of them should exist, delete them. To delete only some, first run both exports again with a KEY that matches only those.",
         SaveWords.PRODUCE.and("replaced.jsonl", "undone.jsonl", SaveWords.DELETING));
   }
 
   /**
-   * The program takes the values back, because kcat and the console producer cannot write every
+   * logdiff-repair takes the values back, because kcat and the console producer cannot write every
    * record. Its second file tells it which records it may override.
    */
   private static void restore(List<String> written, AdviceBuilder advice) {
@@ -82,10 +82,9 @@ final class RescueSaveWords {
         "If the second export skips an open transaction that was committed afterwards, export its records with --isolation read_uncommitted, --producer and --offsets, and append them to replaced.jsonl.");
     advice.toUndo(
         "Only after those two exports, produce the backup's values.",
-        SaveWords.GET_PROGRAM,
         SaveWords.PRODUCE.and("replaced.jsonl", "undone.jsonl"));
     advice.toUndo(
-        "Only if the program has skipped keys as deleted, and the produced tombstones did that, restore them.",
+        "Only if logdiff-repair has skipped keys as deleted, and the produced tombstones did that, restore them.",
         SaveWords.PRODUCE.and("replaced.jsonl"));
   }
 

@@ -26,25 +26,21 @@ import org.logdiff.analysis.report.Finding;
  * The words for the saves that {@code PlanReview} adds, each with the way to put its content back.
  */
 public record SaveWords(Subject subject) {
-  static final Command GET_PROGRAM =
-      Command.of("logdiff explain --produce-program", ">ProduceRecords.java");
   static final Command PRODUCE =
       Command.of(
-          "kafka-run-class.sh ProduceRecords.java",
-          "\"$BOOTSTRAP_SERVER\"",
-          "\"${COMMAND_CONFIG:-/dev/null}\"");
+          "logdiff-repair produce", "\"$BOOTSTRAP_SERVER\"", "\"${COMMAND_CONFIG:-/dev/null}\"");
 
   static final String DELETING = "--delete-new-keys";
 
   /**
-   * Kafka has no conditional write, and the program cannot see a tombstone that compaction has
+   * Kafka has no conditional write, and logdiff-repair cannot see a tombstone that compaction has
    * removed.
    */
   private static final String NO_OTHER_WRITERS =
       " Pause the producers of these keys, and remove the lines of keys that were deleted since.";
 
   static String putBackFromCopy(boolean mayBeInternal) {
-    return "To get records back from a copy, use logdiff export, and then the program of logdiff explain --produce-program."
+    return "To get records back from a copy, use logdiff export, and then logdiff-repair produce."
         + (mayBeInternal ? " Never do that for Kafka's internal topics." : "");
   }
 
@@ -172,12 +168,10 @@ public record SaveWords(Subject subject) {
         .toUndo(
             "Only if an ABORT has hidden committed records, produce them again. SAVED is the transaction's .jsonl file. First remove the lines of records that were never committed, or that the application sends again by itself. Join several files of one partition, the oldest first."
                 + NO_OTHER_WRITERS,
-            GET_PROGRAM,
             PRODUCE.and("\"${SAVED:?}\""))
         .toUndo(
             "Only if a COMMIT has exposed aborted records in a compacted topic, restore the values that they replaced, and delete the keys that had none. If a file of that partition has no .replaced.jsonl, its transaction was still undecided. Append it to the replaced values if that transaction was committed, and never otherwise. Nothing undoes what consumers have read."
                 + NO_OTHER_WRITERS,
-            GET_PROGRAM,
             PRODUCE.and("\"${SAVED%.jsonl}.replaced.jsonl\"", "\"${SAVED:?}\"", DELETING));
   }
 
@@ -225,7 +219,6 @@ public record SaveWords(Subject subject) {
                 "--skip-open",
                 "--out tail.jsonl",
                 "|| [ $? != 2 ]"),
-            GET_PROGRAM,
             PRODUCE.and("tail.jsonl"))
         .toUndo(
             "If a missing record belongs to a transaction that was open in the tail and committed afterwards, export it with --isolation read_uncommitted, --producer and --offsets, and produce that file too.");

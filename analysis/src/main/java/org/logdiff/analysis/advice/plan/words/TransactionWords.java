@@ -79,7 +79,6 @@ record TransactionWords(Subject subject) {
 
   Advice commit() {
     List<Command> commit = new ArrayList<>();
-    commit.add(Command.of("logdiff explain --commit-program", ">CommitTransaction.java"));
     for (Target target : subject.targets()) {
       TopicPartition partition = target.assessment().topicPartition().orElseThrow();
       target.startOffsets().forEach(offset -> commit.add(TOOLS.commit(partition, offset)));
@@ -95,9 +94,9 @@ record TransactionWords(Subject subject) {
                 + subject.checks(SAME_TOPIC_ID))
         .say(
             subject.checks(ALL_REPLICAS_IN_ISR, OPEN_ON_ALL_REPLICAS, LISTED_AS_HANGING)
-                + " The program below does that by itself, and writes nothing otherwise. To see every running transaction, it needs Describe on all transactional ids, on __transaction_state and on the cluster.")
+                + " The command below does that by itself, and writes nothing otherwise. To see every running transaction, it needs Describe on all transactional ids, on __transaction_state and on the cluster.")
         .say(
-            "Kafka's tools can only abort, so logdiff prints a short program that commits. Run it with a JDK, as a user who may abort transactions.",
+            "Kafka's tools can only abort, so logdiff-repair writes the marker. Run it as a user who may abort transactions.",
             commit)
         .say(
             "If an empty control batch is left of the lost marker, comparisons report that marker until compaction has removed the transaction's records.")

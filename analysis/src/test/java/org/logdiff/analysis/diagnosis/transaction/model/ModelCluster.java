@@ -557,7 +557,7 @@ final class ModelCluster {
   }
 
   /**
-   * As {@code kafka-transactions.sh abort --start-offset} and the commit program, which fail if
+   * As {@code kafka-transactions.sh abort --start-offset} and logdiff-repair commit, which fail if
    * nothing is open there.
    */
   void endByHand(ModelLog log, long startOffset, boolean isCommit) {

@@ -1,4 +1,4 @@
-package org.logdiff.cli;
+package org.logdiff.repair.produce;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -8,56 +8,34 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.header.Headers;
-import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.record.TimestampType;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.logdiff.samples.Effort;
+import org.logdiff.cli.Released;
+import org.logdiff.cli.row.Message;
+import org.logdiff.repair.run.Stop;
+import org.logdiff.repair.writer.Leaders.Stored;
 
-/** What the program of {@code explain --produce-program} puts back, and what it leaves alone. */
-@Tag(Effort.SLOW)
-class ProduceProgramTest {
-  private static final Map<String, String> COMPACTED =
-      Map.of("cleanup.policy", "compact", "retention.ms", "1000");
-
-  @TempDir static Path folder;
-  private static ProduceProgram program;
-  private final List<ConsumerRecord<byte[], byte[]>> log = new ArrayList<>();
-  private int leaderEpoch;
-
-  @BeforeAll
-  static void compile() throws IOException {
-    program = new ProduceProgram(folder);
-  }
-
-  @AfterAll
-  static void close() throws IOException {
-    program.close();
-  }
+/** What {@code logdiff-repair produce} puts back, and what it leaves alone. */
+class ReplayTest {
+  @TempDir Path folder;
+  private ListedLog log;
 
   @BeforeEach
-  void keepNewKeys() {
-    program.deletesNewKeys = false;
+  void createLog() {
+    log = new ListedLog(folder.resolve("journal"));
   }
 
   @Test
@@ -66,20 +44,18 @@ class ProduceProgramTest {
 
     assertEquals(
         List.of("a=1", "b=2", "a=null"),
-        produce(file("1 a 1", "3 b 2", "4 c 3", "6 a null"), null, COMPACTED));
-    assertEquals(1000, log.get(3).timestamp());
-    assertEquals(0, log.get(3).headers().toArray().length);
+        produce(file("1 a 1", "3 b 2", "4 c 3", "6 a null"), null));
+    assertEquals(1000, log.records.get(3).message().timestampMs());
+    assertEquals(0, log.records.get(3).message().headers().size());
   }
 
   @Test
   void aNewLeadersRecordIsNewerAlsoAtALowerOffset() throws Exception {
     serve("0 a old", "1 b kept");
-    leaderEpoch++;
+    log.leaderEpoch++;
     serve("2 c newer");
 
-    assertEquals(
-        List.of("a=1", "b=2"),
-        produce(file("1 b kept", "2 a 1", "3 b 2", "4 c 3"), null, COMPACTED));
+    assertEquals(List.of("a=1", "b=2"), produce(file("1 b kept", "2 a 1", "3 b 2", "4 c 3"), null));
   }
 
   /** The file's record has offset 5 and timestamp 1000, and the log has offset 0 at epoch 0. */
@@ -104,16 +80,16 @@ class ProduceProgramTest {
       int fileEpoch, String topic, long offset, int epoch, long timestamp, boolean isProduced)
       throws Exception {
     serve("0 b old");
-    leaderEpoch = epoch;
-    append(offset, timestamp, "a".getBytes(UTF_8), "log".getBytes(UTF_8), new RecordHeaders());
-    String id = topic.equals("same") ? ProduceProgram.TOPIC_ID : topic;
+    log.leaderEpoch = epoch;
+    append(offset, timestamp, "a", "log");
+    String id = topic.equals("same") ? ListedLog.TOPIC_ID : topic;
     String origin =
         (fileEpoch < 0 ? "" : ",\"leaderEpoch\":" + fileEpoch)
             + (topic.equals("none") ? "" : ",\"topicId\":\"" + id + "\"");
 
     assertEquals(
         isProduced ? List.of("a=file") : List.of(),
-        produce(edited(file("5 a file"), "[]", "[]" + origin), null, COMPACTED));
+        produce(edited(file("5 a file"), "[]", "[]" + origin), null));
   }
 
   @ParameterizedTest
@@ -122,12 +98,11 @@ class ProduceProgramTest {
       throws Exception {
     long timestamp = System.currentTimeMillis() + minutesAhead * 60_000;
 
-    produce(
-        edited(file("0 a 1"), ":1000", ":" + timestamp),
-        null,
-        Map.of("cleanup.policy", "compact", "message.timestamp." + setting, "3600000"));
+    log.settings = Map.of("cleanup.policy", "compact", "message.timestamp." + setting, "3600000");
 
-    assertEquals(isKept, log.get(0).timestamp() == timestamp);
+    produce(edited(file("0 a 1"), ":1000", ":" + timestamp), null);
+
+    assertEquals(isKept, log.records.get(0).message().timestampMs() == timestamp);
   }
 
   @Test
@@ -136,23 +111,19 @@ class ProduceProgramTest {
     serve("9 later wrong", "11 later newer");
     Path undone =
         file("5 a wrong", "6 new first", "7 new wrong", "8 unsaved wrong", "9 later wrong");
-    program.deletesNewKeys = true;
+    log.deletesNewKeys = true;
 
-    assertEquals(List.of("a=1", "new=null"), produce(file("0 a 1"), undone, COMPACTED));
-    assertEquals(List.of("new=found"), produce(file("0 a 1", "2 new found"), undone, COMPACTED));
+    assertEquals(List.of("a=1", "new=null"), produce(file("0 a 1"), undone));
+    assertEquals(List.of("new=found"), produce(file("0 a 1", "2 new found"), undone));
   }
 
   @Test
   void equalRecordsAreCountedAndOldOnesOutliveRetention() throws Exception {
     serve("0 a 1", "7 a later");
+    log.settings = Map.of("cleanup.policy", "delete", "retention.ms", "604800000");
 
-    assertEquals(
-        List.of("a=1", "a=1"),
-        produce(
-            file("0 a 1", "1 a 1", "2 a 1"),
-            null,
-            Map.of("cleanup.policy", "delete", "retention.ms", "604800000")));
-    assertNotEquals(1000, log.get(2).timestamp());
+    assertEquals(List.of("a=1", "a=1"), produce(file("0 a 1", "1 a 1", "2 a 1"), null));
+    assertNotEquals(1000, log.records.get(2).message().timestampMs());
   }
 
   @Test
@@ -162,16 +133,14 @@ class ProduceProgramTest {
 
     assertEquals(
         List.of("a=1", "b=2"),
-        produce(file("0 a stale", "1 a 1", "2 b 2", "3 c 3", "4 d 4"), undone, COMPACTED));
+        produce(file("0 a stale", "1 a 1", "2 b 2", "3 c 3", "4 d 4"), undone));
   }
 
   @Test
   void theValueWithTheHighestOffsetIsRestoredFromJoinedFiles() throws Exception {
     serve("50 a wrong");
 
-    assertEquals(
-        List.of("a=newer"),
-        produce(file("42 a newer", "39 a older"), file("50 a wrong"), COMPACTED));
+    assertEquals(List.of("a=newer"), produce(file("42 a newer", "39 a older"), file("50 a wrong")));
   }
 
   @Test
@@ -186,8 +155,7 @@ class ProduceProgramTest {
             "18 c appended",
             "19 deleted appended");
 
-    assertEquals(
-        List.of("a=appended"), produce(joined, file("16 a wrong", "17 c wrong"), COMPACTED));
+    assertEquals(List.of("a=appended"), produce(joined, file("16 a wrong", "17 c wrong")));
   }
 
   @Test
@@ -198,10 +166,10 @@ class ProduceProgramTest {
             "[]",
             "[{\"key\":\"h\",\"value\":null}]");
 
-    produce(file, null, COMPACTED);
+    produce(file, null);
 
-    assertArrayEquals(new byte[] {-1, 0}, log.get(0).value());
-    assertEquals(new RecordHeaders().add("h", null), log.get(0).headers());
+    assertArrayEquals(new byte[] {-1, 0}, log.records.get(0).message().value());
+    assertEquals(List.of(new RecordHeader("h", null)), log.records.get(0).message().headers());
   }
 
   @ParameterizedTest
@@ -245,38 +213,106 @@ class ProduceProgramTest {
 
   @Test
   void byteOrderMarksAndLongLinesAreRead() throws Exception {
-    String large = "x".repeat(100_000);
+    String large = "x".repeat(20_000_001);
     Path file = edited(file("0 a 1", "1 b " + large), "{\"topic", "\uFEFF{\"topic");
 
-    assertEquals(List.of("a=1", "b=" + large), produce(file, null, COMPACTED));
+    assertTrue(List.of("a=1", "b=" + large).equals(produce(file, null)));
+  }
+
+  @Test
+  void aProducersRecordBetweenTheCheckAndTheWriteStaysTheLast() throws Exception {
+    log.beforeSend =
+        () -> {
+          log.beforeSend = () -> {};
+          log.append(message("a", "theirs", 2000));
+        };
+
+    assertEquals(
+        List.of("a=theirs", "a=1", "b=2", "a=theirs"), produce(file("0 a 1", "1 b 2"), null));
+  }
+
+  @Test
+  void aRunThatWasKilledIsCompletedFirst() throws Exception {
+    Path file = file("0 a 1", "1 b 2");
+    log.beforeSend = () -> log.append(message("a", "theirs", 2000));
+    log.afterSend =
+        () -> {
+          throw new IllegalStateException("killed");
+        };
+    assertThrows(IllegalStateException.class, () -> log.produce(file, null));
+    log.beforeSend = () -> {};
+    log.afterSend = () -> {};
+
+    assertEquals(List.of("a=theirs"), produce(file, null));
+  }
+
+  /** The first batch has 5,000 records. */
+  @Test
+  void aLaterBatchSkipsOnlyTheKeysThatAProducerHasWritten() throws Exception {
+    Path file =
+        file(
+            IntStream.range(0, 5004)
+                .mapToObj(i -> i + " k" + i % 2 + " " + i / 2 % 2)
+                .toArray(String[]::new));
+    log.afterSend =
+        () -> {
+          log.afterSend = () -> {};
+          log.append(message("k1", "theirs", 2000));
+        };
+
+    assertEquals(
+        List.of("k1=1", "k1=theirs", "k0=0", "k0=1"), produce(file, null).subList(4999, 5003));
+    assertTrue(
+        log.said.contains(
+            "Records produced: 5002. Already in the log: 0. Skipped for a newer record: 2."));
+  }
+
+  @Test
+  void onlyATopicWithoutCompactionTakesARecordWithoutAKey() throws Exception {
+    Path file = file("0 null 1");
+    assertRefused(file, "line 1 of " + file + " has no key");
+    log.settings = Map.of("cleanup.policy", "delete", "retention.ms", "-1");
+
+    assertEquals(List.of("null=1"), produce(file, null));
+    assertThrows(Stop.class, () -> produce(file, file));
+  }
+
+  static List<Path> savedTransactions() throws IOException {
+    try (Stream<Path> all = Files.walk(Released.folder())) {
+      return all.filter(file -> file.endsWith("saves/transaction/foo-0.1000-2.jsonl")).toList();
+    }
+  }
+
+  /** Once the cleaner has run, such a save is the only copy of what a wrong marker has cost. */
+  @ParameterizedTest
+  @MethodSource("savedTransactions")
+  void anEarlierReleasesSaveUndoesEitherWrongMarker(Path saved) throws Exception {
+    Path replaced = saved.resolveSibling("foo-0.1000-2.replaced.jsonl");
+    serveOnly(replaced);
+    assertEquals(
+        List.of("ghost=never committed", "balance=999", "address=null", "order-7=paid"),
+        produce(saved, null));
+    serveOnly(saved);
+    assertEquals(List.of("balance=100", "address=Main Street 1"), produce(replaced, saved));
+  }
+
+  private void serveOnly(Path export) throws IOException {
+    log = new ListedLog(Files.createTempDirectory(folder, "journal"));
+    new ExportFile(export)
+        .forEach(each -> log.records.add(new Stored(each.offset(), 0, each.message())));
   }
 
   private void assertRefused(Path file, String reason) {
-    String message =
-        assertThrows(InvocationTargetException.class, () -> produce(file, null, COMPACTED))
-            .getCause()
-            .getMessage();
+    String message = assertThrows(Stop.class, () -> produce(file, null)).getMessage();
 
     assertTrue(message.contains(reason), message);
+    assertEquals(List.of(), log.records);
   }
 
   /** Also checks that a second run produces nothing. */
-  private List<String> produce(Path file, Path undone, Map<String, String> config)
-      throws Exception {
-    List<String> produced = new ArrayList<>();
-    for (ProducerRecord<byte[], byte[]> each : program.run(file, undone, config, log)) {
-      append(
-          100L + log.size(),
-          Objects.requireNonNullElse(each.timestamp(), System.currentTimeMillis()),
-          each.key(),
-          each.value(),
-          each.headers());
-      produced.add(
-          new String(each.key(), UTF_8)
-              + "="
-              + (each.value() == null ? null : new String(each.value(), UTF_8)));
-    }
-    assertEquals(List.of(), program.run(file, undone, config, log));
+  private List<String> produce(Path file, Path undone) throws IOException {
+    List<String> produced = log.produce(file, undone).stream().map(ListedLog::text).toList();
+    assertEquals(List.of(), log.produce(file, undone));
     return produced;
   }
 
@@ -284,38 +320,25 @@ class ProduceProgramTest {
   private void serve(String... records) {
     for (String record : records) {
       String[] parts = record.split(" ", -1);
-      append(
-          Long.parseLong(parts[0]),
-          1000,
-          parts[1].getBytes(UTF_8),
-          parts[2].getBytes(UTF_8),
-          new RecordHeaders());
+      append(Long.parseLong(parts[0]), 1000, parts[1], parts[2]);
     }
   }
 
-  private void append(long offset, long timestamp, byte[] key, byte[] value, Headers headers) {
-    log.add(
-        new ConsumerRecord<>(
-            "foo",
-            0,
-            offset,
-            timestamp,
-            TimestampType.CREATE_TIME,
-            0,
-            0,
-            key,
-            value,
-            headers,
-            Optional.of(leaderEpoch)));
+  private void append(long offset, long timestamp, String key, String value) {
+    log.records.add(new Stored(offset, log.leaderEpoch, message(key, value, timestamp)));
   }
 
-  private static Path file(String... records) throws IOException {
+  private static Message message(String key, String value, long timestamp) {
+    return new Message(key, value.getBytes(UTF_8), List.of(), timestamp);
+  }
+
+  private Path file(String... records) throws IOException {
     String json =
         "{\"topic\":\"foo\",\"partition\":0,\"offset\":$1,\"timestamp\":1000,\"key\":\"$2\",\"value\":\"$3\",\"headers\":[]}";
     return Files.write(
         Files.createTempFile(folder, "saved", ".jsonl"),
         Stream.of(records)
-            .map(each -> each.replaceFirst("(.+) (.+) (.+)", json).replace("\"null\"", "null"))
+            .map(each -> each.replaceFirst("(\\S+) (\\S+) (.+)", json).replace("\"null\"", "null"))
             .toList());
   }
 

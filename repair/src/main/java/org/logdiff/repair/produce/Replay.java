@@ -1,0 +1,199 @@
+package org.logdiff.repair.produce;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
+import org.logdiff.cli.row.Message;
+import org.logdiff.repair.produce.PartitionSurvey.Key;
+import org.logdiff.repair.run.Stop;
+import org.logdiff.repair.writer.Leaders;
+import org.logdiff.repair.writer.SequenceWriter;
+import org.logdiff.repair.writer.TopicRules;
+
+/** Gives the writer the records of an export that the logs lack, and names the skipped keys. */
+public final class Replay {
+  private final ExportFile file;
+  private final Optional<ExportFile> undoneFile;
+  private final boolean deletesNewKeys;
+  private final Consumer<String> out;
+  private final Map<TopicPartition, PartitionSurvey> surveys = new LinkedHashMap<>();
+  private long produced;
+  private long deleted;
+  private long present;
+  private long outdated;
+
+  /** Reads both files to their ends, so that a bad line is found before anything is written. */
+  public Replay(Path records, Optional<Path> undone, boolean deletesNewKeys, Consumer<String> out)
+      throws IOException {
+    file = new ExportFile(records);
+    undoneFile = undone.map(ExportFile::new);
+    this.deletesNewKeys = deletesNewKeys;
+    this.out = out;
+    file.forEach(record -> surveyOf(record).add(record));
+    if (undoneFile.isPresent()) {
+      undoneFile.get().forEach(record -> surveyOf(record).addUndone(record));
+    }
+  }
+
+  private PartitionSurvey surveyOf(Exported record) {
+    return surveys.computeIfAbsent(record.partition(), PartitionSurvey::new);
+  }
+
+  Set<TopicPartition> partitions() {
+    return surveys.keySet();
+  }
+
+  /**
+   * @param patience for an open transaction
+   * @return what was done, in words
+   */
+  public String run(Leaders leaders, SequenceWriter writer, Duration patience) throws IOException {
+    long fileTimeMs = Files.getLastModifiedTime(file.path()).toMillis();
+    for (TopicPartition partition : partitions()) {
+      TopicRules topic = writer.writable(partition.topic());
+      if (!topic.isCompacted() && undoneFile.isPresent()) {
+        throw new Stop(partition.topic() + " is not compacted, so no value was replaced.");
+      }
+      PartitionSurvey survey = surveys.get(partition);
+      writer.begin(
+          partition, topic, survey.keys(), survey.read(leaders, topic, fileTimeMs, patience));
+    }
+    file.forEach(record -> produce(record, writer));
+    if (undoneFile.isPresent()) {
+      undoneFile.get().forEach(record -> deleteIfNew(record, writer));
+    }
+    writer.flush();
+    return "Records produced: %s. Already in the log: %s. Skipped for a newer record: %s.%s"
+        .formatted(
+            produced, present, outdated, deletesNewKeys ? " Keys deleted: " + deleted + "." : "");
+  }
+
+  private void produce(Exported record, SequenceWriter writer) throws IOException {
+    PartitionSurvey survey = surveyOf(record);
+    if (!(undoneFile.isEmpty()
+        ? isMissing(record, survey)
+        : isRestored(record, survey.key(record)))) {
+      return;
+    }
+    if (record.message().key() == null && survey.topic().isCompacted()) {
+      writer.flush();
+      throw new Stop(
+          file.place(record.line())
+              + " has no key, which a compacted topic requires. Remove that line.");
+    }
+    Message message = record.stamped(survey.topic(), System.currentTimeMillis());
+    writer.add(record.partition(), new Due(file, record, message, () -> produced++));
+  }
+
+  private boolean isMissing(Exported record, PartitionSurvey survey) {
+    if (survey.takeCopy(record)) {
+      present++;
+    } else if (survey.topic().isCompacted() && survey.hasNewerRecord(record)) {
+      skip(record, survey.key(record));
+    } else {
+      return true;
+    }
+    return false;
+  }
+
+  private boolean isRestored(Exported record, Key key) {
+    if (record.line() == key.latestLine && key.needsUndoing()) {
+      return true;
+    } else if (record.line() == key.line) {
+      present++;
+    } else {
+      skip(record, key);
+    }
+    return false;
+  }
+
+  private void deleteIfNew(Exported undone, SequenceWriter writer) throws IOException {
+    Key key = surveyOf(undone).key(undone);
+    if (key.latestLine > 0
+        || !key.isUndone
+        || key.inLog.offset() != undone.offset()
+        || undone.message().key() == null
+        || undone.message().value() == null) {
+      return;
+    }
+    if (key.earlierValueOffset >= 0) {
+      name(
+          undone,
+          "stays as it is, because the file lacks its earlier value at offset %s. Export that record, and add it to the file"
+              .formatted(key.earlierValueOffset));
+    } else if (!deletesNewKeys) {
+      name(
+          undone,
+          "has no earlier value in the file, and stays as it is. --delete-new-keys deletes such keys");
+    } else {
+      key.isUndone = false;
+      Message tombstone = undone.tombstone(System.currentTimeMillis());
+      writer.add(
+          undone.partition(),
+          new Due(undoneFile.orElseThrow(), undone, tombstone, () -> deleted++));
+    }
+  }
+
+  private void skip(Exported record, Key key) {
+    outdated++;
+    if (record.line() == key.latestLine && key.line == 0) {
+      name(
+          record,
+          key.inLog == null
+              ? "is skipped, because it has been deleted since"
+              : "is skipped, because it has another record at offset %s, which may be newer"
+                  .formatted(key.inLog.offset()));
+    }
+  }
+
+  private void name(Exported record, String what) {
+    Key key = surveyOf(record).key(record);
+    if (!key.isNamed) {
+      key.isNamed = true;
+      out.accept(
+          "The key \"%s\" of %s %s.".formatted(record.message().key(), record.partition(), what));
+    }
+  }
+
+  private final class Due implements SequenceWriter.Entry {
+    private final ExportFile source;
+    private final Exported record;
+    private final Message message;
+    private final Runnable count;
+
+    Due(ExportFile source, Exported record, Message message, Runnable count) {
+      this.source = source;
+      this.record = record;
+      this.message = message;
+      this.count = count;
+    }
+
+    @Override
+    public Message message() {
+      return message;
+    }
+
+    @Override
+    public String origin() {
+      return source.place(record.line());
+    }
+
+    @Override
+    public void written() {
+      count.run();
+    }
+
+    @Override
+    public void skipped() {
+      outdated++;
+      name(record, "is skipped, because a producer has written it during this run");
+    }
+  }
+}
