@@ -190,7 +190,7 @@ class MistakesTest {
       drawn
           .tools
           .run("remedy", "", SERVER)
-          .ends(1, "seem to have been added", "foo-1: " + drawn.disputed.get(0));
+          .ends(1, "default partitioner", "foo-1: " + drawn.disputed.get(0));
       assertEquals(List.of(), drawn.cluster.leaders.sent);
     }
   }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,18 @@ class PlanFileTest {
         top, found("(?m)^Step (\\d+[a-z]?): (.{10})", host.run("plan", "").ends(0).said()));
     assertTrue(top.size() > 5, top::toString);
     host.run("plan", "", "--help").ends(0, "--put-back-all", "BACKUP_DIR");
+  }
+
+  @Test
+  void thePlanCarriesTheNumberOfPartitionsWithWhichATopicWasCreated() throws IOException {
+    Path copy = directory.resolve("copy");
+    FileUtils.copyDirectory(Path.of("samples/captured/not-compacted").toFile(), copy.toFile());
+    Path segment = copy.resolve("kafka2/foo-0/00000000000000000000.log");
+    byte[] damaged = Files.readAllBytes(segment);
+    damaged[65] ^= 1;
+    Files.write(segment, damaged);
+    Program.run(TestConsole.pipe().console, copy.toString(), "--plan-script=" + host.file("other"));
+    assertTrue(Files.readString(host.file("other")).contains("partitionsAtCreation: {foo: 2}"));
   }
 
   private static List<String> found(String pattern, String text) {

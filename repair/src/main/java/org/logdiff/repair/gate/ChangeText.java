@@ -215,7 +215,7 @@ final class ChangeText {
       case AGAINST_PROPOSAL -> "the answer contradicts the likelier history";
       case AGAINST_EARLIER_CHANGE -> "the answer reverses an earlier answer or change";
       case PARTITIONS_ADDED ->
-          "a newer record may be in another partition, because partitions seem to have been added";
+          "a newer record may be in another partition, because the topic's saved keys are not all where Kafka's default partitioner puts them";
       case NO_PROPOSAL -> "the evidence neither supports nor contradicts the answer";
       case DOUBTED -> "the answer could not be checked, and may be mistaken";
 

@@ -40,17 +40,23 @@ import org.logdiff.repair.cluster.TopicState;
 public final class TombstoneCheck {
   private final Ruling.Ground ground;
   private final Map<String, TopicState> topics;
+  private final Map<String, Integer> partitionsAtCreation;
   private final Consumer<String> out;
   private final Map<String, ScopedPartition> scope = new LinkedHashMap<>();
 
   /**
    * @param ground who has chosen the keys
    * @param topics as the cluster describes them
+   * @param partitionsAtCreation by topic, as far as the plan knows them
    */
   public TombstoneCheck(
-      Ruling.Ground ground, Map<String, TopicState> topics, Consumer<String> out) {
+      Ruling.Ground ground,
+      Map<String, TopicState> topics,
+      Map<String, Integer> partitionsAtCreation,
+      Consumer<String> out) {
     this.ground = ground;
     this.topics = topics;
+    this.partitionsAtCreation = partitionsAtCreation;
     this.out = out;
   }
 
@@ -113,7 +119,8 @@ public final class TombstoneCheck {
                         topic.partitions().size(),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(ground)));
+                        Optional.of(ground),
+                        partitionsAtCreation.getOrDefault(row.partition().topic(), 0)));
         keys.add(partition, topic.id(), keyOf(row));
       }
     }
@@ -163,7 +170,7 @@ public final class TombstoneCheck {
     Map<TopicPartition, Long> searched = new LinkedHashMap<>();
     for (String topic : grownTopics) {
       out.accept(
-          "Partitions seem to have been added to %s, so the script also stops for a key that has a value in another partition. Take the line of such a key out of the script."
+          "The keys of %s are not all where Kafka's default partitioner puts them, so the script also stops for a key that has a value in another partition. Take the line of such a key out of the script."
               .formatted(topic));
       topics.get(topic).partitions().keySet().forEach(each -> searched.put(each, 0L));
     }

@@ -138,7 +138,10 @@ final class Deletion {
     try (EvidenceView view = run.console.view().newRun()) {
       searched =
           new TombstoneCheck(
-                  run.plan.deletions().chosenBy(), run.picture.topics(), run.operator::say)
+                  run.plan.deletions().chosenBy(),
+                  run.picture.topics(),
+                  run.plan.origin().partitionsAtCreation(),
+                  run.operator::say)
               .run(
                   rows,
                   FreshCopies.in(view, backup),

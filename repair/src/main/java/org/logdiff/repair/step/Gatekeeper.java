@@ -258,7 +258,8 @@ final class Gatekeeper {
               run.picture.topics().get(each.topic()).partitions().size(),
               known.plan(),
               Optional.ofNullable(begun.get(each)),
-              Optional.ofNullable(acceptances.get(each))));
+              Optional.ofNullable(acceptances.get(each)),
+              run.plan.origin().partitionsAtCreation().getOrDefault(each.topic(), 0)));
     }
     return new KeyGate.Selection(scope, run.arguments.putBack(), run.arguments.putsBackAll());
   }

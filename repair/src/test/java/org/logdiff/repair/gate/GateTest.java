@@ -641,7 +641,7 @@ class GateTest {
   void aTopicThatHasGrownIsFlaggedOrRefused() throws IOException {
     save();
     topic.gate.include("foo", 0, 11, Set.of(1), 50, null, null);
-    assertSays(topic.decide(0), "partitions seem to have been added");
+    assertSays(topic.decide(0), "not all where Kafka's default partitioner puts them");
     assertTrue(topic.needsApproval());
     topic.gate.include("foo", 0, 11, Set.of(1), 60, null, null);
     assertSays(topic.decide(1), "has changed from 50 to 60");
@@ -719,7 +719,7 @@ class GateTest {
     return GateRun.said(
         status,
         out ->
-            new TombstoneCheck(chosenBy, Map.of("foo", foo), out)
+            new TombstoneCheck(chosenBy, Map.of("foo", foo), Map.of(), out)
                 .run(
                     folder.resolve("rows"),
                     backup,

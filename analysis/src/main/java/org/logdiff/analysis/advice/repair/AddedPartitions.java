@@ -46,7 +46,10 @@ public final class AddedPartitions {
     }
   }
 
-  /** The topics whose saved keys fit Kafka's default partitioner only with fewer partitions. */
+  /**
+   * The topics whose saved keys fit Kafka's default partitioner only with fewer partitions. A
+   * custom partitioner can do that too, so only the counts that the topic can have had are tried.
+   */
   static Set<String> grownTopics(Decisions decisions) throws IOException {
     Map<String, Map<Bytes, ScopedPartition>> samples = new HashMap<>();
     Map<String, Integer> seenByPartition = new HashMap<>();
@@ -68,12 +71,13 @@ public final class AddedPartitions {
     samples
         .values()
         .removeIf(sample -> {
-          int count = sample.values().iterator().next().partitionCount();
+          ScopedPartition any = sample.values().iterator().next();
+          int count = any.partitionCount();
           return fits(sample, ClientHashes::java, count)
               || (sample.size() >= LEAST_KEYS_OF_OTHER_CLIENT
                   && (fits(sample, ClientHashes::librdkafka, count)
                       || fits(sample, ClientHashes::sarama, count)))
-              || IntStream.range(1, count)
+              || IntStream.range(Math.max(1, any.partitionsAtCreation()), count)
                   .noneMatch(fewer -> fits(sample, ClientHashes::java, fewer));
         });
     return samples.keySet();

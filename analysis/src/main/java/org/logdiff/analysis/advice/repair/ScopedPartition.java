@@ -14,6 +14,7 @@ import java.util.Set;
  *     shows what the replicas have.
  * @param acceptance the answer that accepted all that the sources have, if there was one; or who
  *     has chosen the {@link ListedDeletions}
+ * @param partitionsAtCreation of the topic; 0 if it is not known
  */
 public record ScopedPartition(
     String topic,
@@ -24,7 +25,32 @@ public record ScopedPartition(
     int partitionCount,
     Optional<RepairScope> plan,
     Optional<Route> begun,
-    Optional<Ruling.Ground> acceptance) {
+    Optional<Ruling.Ground> acceptance,
+    int partitionsAtCreation) {
+  /** Without the topic's history. */
+  public ScopedPartition(
+      String topic,
+      int partition,
+      long comparedOffset,
+      Set<Integer> correct,
+      int leader,
+      int partitionCount,
+      Optional<RepairScope> plan,
+      Optional<Route> begun,
+      Optional<Ruling.Ground> acceptance) {
+    this(
+        topic,
+        partition,
+        comparedOffset,
+        correct,
+        leader,
+        partitionCount,
+        plan,
+        begun,
+        acceptance,
+        0);
+  }
+
   public String name() {
     return topic + "-" + partition;
   }

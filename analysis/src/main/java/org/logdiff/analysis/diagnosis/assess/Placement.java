@@ -47,6 +47,7 @@ import org.logdiff.format.TopicPartition;
  *     replicas
  * @param copiedEarlier the ISR members whose logs are shorter, if at all, only because of when they
  *     were read
+ * @param partitionsAtCreation of the topic; 0 if the metadata log does not show it
  */
 public record Placement(
     List<Integer> replicas,
@@ -63,7 +64,8 @@ public record Placement(
     Optional<ElectionForecast> forecast,
     Map<Integer, Presence> brokers,
     List<ReplicaEvidence.Setting> compaction,
-    Set<Integer> copiedEarlier) {
+    Set<Integer> copiedEarlier,
+    int partitionsAtCreation) {
   public static final Placement UNKNOWN =
       new Placement(List.of(), List.of(), List.of(), -1, null, null, Set.of(), Map.of());
 
@@ -96,7 +98,8 @@ public record Placement(
         Optional.empty(),
         Map.of(),
         List.of(),
-        Set.of());
+        Set.of(),
+        0);
   }
 
   /**
@@ -160,6 +163,10 @@ public record Placement(
 
   public Placement withCopiedEarlier(Set<Integer> nodeIds) {
     return changed(copy -> copy.copiedEarlier = nodeIds);
+  }
+
+  public Placement withPartitionsAtCreation(int count) {
+    return changed(copy -> copy.partitionsAtCreation = count);
   }
 
   private static Placement latest(
@@ -353,6 +360,7 @@ public record Placement(
     Map<Integer, Presence> brokers = Placement.this.brokers;
     List<ReplicaEvidence.Setting> compaction = Placement.this.compaction;
     Set<Integer> copiedEarlier = Placement.this.copiedEarlier;
+    int partitionsAtCreation = Placement.this.partitionsAtCreation;
 
     Placement build() {
       return new Placement(
@@ -370,7 +378,8 @@ public record Placement(
           forecast,
           brokers,
           compaction,
-          copiedEarlier);
+          copiedEarlier,
+          partitionsAtCreation);
     }
   }
 }

@@ -317,6 +317,18 @@ public final class ClusterMetadataLog {
     return !topic.created().isSnapshot() && topic.created().offset() > firstKRaftBrokerOffset;
   }
 
+  /** How many partitions a topic was created with; 0 if the log does not reach back that far. */
+  public int partitionsAtCreation(TopicHistory topic) {
+    // The records of one request are written in one batch, and so have one timestamp.
+    return wasCreatedInKRaftMode(topic)
+        ? (int)
+            topic.partitions().values().stream()
+                .filter(
+                    each -> each.events().getFirst().timestampMs() == topic.created().timestampMs())
+                .count()
+        : 0;
+  }
+
   /** The latest topic of a name. */
   public Optional<TopicHistory> topic(String name) {
     return Optional.ofNullable(byName.get(name));

@@ -20,11 +20,22 @@ import org.logdiff.format.Bytes;
 class AddedPartitionsTest {
   private static final int PARTITIONS = 6;
 
-  /** The counts under which the keys were written in turn; 0 stands for a custom partitioner. */
+  /**
+   * The counts under which the keys were written in turn, where 0 stands for a custom partitioner,
+   * and the count at the topic's creation, where 0 stands for unknown.
+   */
   @ParameterizedTest
-  @CsvSource({"0, 0, false", "6, 6, false", "1, 1, true", "4, 4, true", "4, 6, true"})
-  void manyKeysOfPartitionZeroDoNotMakeATopicLookGrown(int first, int later, boolean isGrown)
-      throws IOException {
+  @CsvSource({
+    "0, 0, 0, false",
+    "6, 6, 0, false",
+    "1, 1, 0, true",
+    "4, 4, 0, true",
+    "4, 6, 0, true",
+    "1, 1, 6, false",
+    "4, 6, 4, true"
+  })
+  void manyKeysOfPartitionZeroDoNotMakeATopicLookGrown(
+      int first, int later, int created, boolean isGrown) throws IOException {
     List<SavedKey> keys = new ArrayList<>();
     Map<String, ScopedPartition> scope = new HashMap<>();
     for (int i = 0; i < 3000; i++) {
@@ -55,7 +66,8 @@ class AddedPartitionsTest {
               PARTITIONS,
               Optional.empty(),
               Optional.empty(),
-              Optional.empty()));
+              Optional.empty(),
+              created));
     }
     keys.sort(Comparator.comparingInt(SavedKey::partition));
     Decisions decisions =

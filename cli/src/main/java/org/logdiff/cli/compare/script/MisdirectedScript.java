@@ -60,7 +60,14 @@ public final class MisdirectedScript {
         RemedyScript.withoutSteps(
             RepairPlan.Kind.MISDIRECTED,
             new RepairPlan.Origin(
-                UUID.randomUUID().toString(), "", clusterId, topicIds, List.of(), List.of(), ""),
+                UUID.randomUUID().toString(),
+                "",
+                clusterId,
+                topicIds,
+                Map.of(),
+                List.of(),
+                List.of(),
+                ""),
             new RepairPlan.Deletions(Ruling.Ground.CANDIDATES, List.of(), searched),
             omissions),
         Map.of(Listing.KEYS, rows, Listing.OTHER_SERIALIZATIONS, List.copyOf(otherSerializations)),

@@ -45,6 +45,7 @@ public record RepairPlan(
    * What the plan was made from, which the program's own comparisons repeat.
    *
    * @param planId distinguishes this plan's steps in the state directory from those of others
+   * @param partitionsAtCreation by topic, if the metadata log shows that it began with several
    * @param stateFile absolute; empty if the comparison had none
    */
   public record Origin(
@@ -52,6 +53,7 @@ public record RepairPlan(
       String madeAt,
       String clusterId,
       Map<String, String> topicIds,
+      Map<String, Integer> partitionsAtCreation,
       List<String> statements,
       List<String> schemaOptions,
       String stateFile) {}

@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.json.RunJson;
@@ -37,6 +39,14 @@ public record ScriptOrigin(
         run.finishedAt(),
         Scripted.clusterId(compared).orElse(RepairPlan.UNKNOWN),
         Scripted.topicIds(partitions),
+        partitions.stream()
+            .filter(each -> each.placement().partitionsAtCreation() > 1)
+            .collect(
+                Collectors.toMap(
+                    Assessment::topic,
+                    each -> each.placement().partitionsAtCreation(),
+                    Math::min,
+                    TreeMap::new)),
         inputs.statementsForCluster(),
         schemaOptions,
         // The script may run in another directory.

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.diagnosis.compare.evidence.DeleteRetention;
 import org.logdiff.analysis.diagnosis.compare.evidence.Leadership;
@@ -18,6 +19,7 @@ import org.logdiff.analysis.evidence.witness.PartitionHistory;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.format.KafkaUuid;
+import org.logdiff.format.TopicPartition;
 
 /** What {@code __cluster_metadata} says of one partition. */
 final class MetadataWord implements ClusterWord {
@@ -26,6 +28,7 @@ final class MetadataWord implements ClusterWord {
   private static final String COMPACT = "compact";
 
   private final TopicHistory topic;
+  private final int partitionsAtCreation;
   private final Optional<PartitionHistory> partition;
   private final TopicConfiguration configuration;
   private final Leadership leadership;
@@ -33,11 +36,21 @@ final class MetadataWord implements ClusterWord {
   private DeleteRetention retention;
 
   MetadataWord(
-      TopicHistory topic, int partition, TopicConfiguration configuration, Leadership leadership) {
+      TopicHistory topic,
+      int partitionsAtCreation,
+      int partition,
+      TopicConfiguration configuration,
+      Leadership leadership) {
     this.leadership = leadership;
     this.topic = topic;
+    this.partitionsAtCreation = partitionsAtCreation;
     this.configuration = configuration;
     this.partition = Optional.ofNullable(topic.partitions().get(partition));
+  }
+
+  @Override
+  public Placement placement(TopicPartition name) {
+    return ClusterWord.super.placement(name).withPartitionsAtCreation(partitionsAtCreation);
   }
 
   @Override

@@ -174,6 +174,7 @@ public final class Witnesses {
     PartitionHistory history = topic.get().partitions().get(partition.partition());
     return new MetadataWord(
         topic.get(),
+        metadata().partitionsAtCreation(topic.get()),
         partition.partition(),
         configuration,
         new Leadership(

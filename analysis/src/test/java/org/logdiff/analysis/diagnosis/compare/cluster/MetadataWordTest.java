@@ -88,6 +88,7 @@ class MetadataWordTest {
             Map.of(0, new PartitionHistory(0, events)),
             settings),
         0,
+        0,
         TopicConfiguration.of(GivenConfig.NONE),
         Leadership.UNKNOWN);
   }
