@@ -29,6 +29,7 @@ import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.SecuredListener;
 import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.server.KafkaRelease;
+import org.logdiff.brokers.stage.KeyValue;
 import org.logdiff.brokers.stage.Stage;
 import org.logdiff.brokers.stage.Truth;
 
@@ -148,6 +149,11 @@ public final class SecuredRepairTrial {
 
   private void provoke() throws Exception {
     losses.beforeOutage();
+    // With ZooKeeper the outage begins a new leader epoch. A fetched replica that has no record of
+    // the epoch before passes for a late copy, and the plan then asks about the keys.
+    for (TopicPartition partition : List.of(REWRITTEN, DELETED)) {
+      stage.writer("plain", Map.of()).write(partition, List.of(KeyValue.of("always-kept", "1")));
+    }
     keys.write(REWRITTEN, "old");
     keys.write(DELETED, "old");
     stage.stop(2);
