@@ -52,7 +52,8 @@ class StalePlanTest {
 
     execute("second", "")
         .ends(0, "The plan had 22 keys", "shows no fault on broker 2 in foo-0")
-        .never("Type ");
+        .never("Type ")
+        .never("To undo");
 
     assertEquals(1, rebuilds());
     assertEquals(before, incident.cluster.state());

@@ -1,6 +1,7 @@
 package org.logdiff.repair.step;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -148,7 +149,8 @@ record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
   /** For the end of a run that has decided keys. */
   void showWayBack() throws IOException {
     if ((run.notes().noted(Gatekeeper.ROUTE).isEmpty() && !gate.hasRowsToWrite())
-        || !values.areSaved()) {
+        || !values.areSaved()
+        || Files.size(values.file().orElseThrow().path()) == 0) {
       return;
     }
     run.notes().noted(Questions.UNCHECKED).reversed().stream()
