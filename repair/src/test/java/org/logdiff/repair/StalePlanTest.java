@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,5 +87,20 @@ class StalePlanTest {
     assertTrue(
         Files.readString(host.file("second/repair.log"))
             .contains(" approval: the rebuild on broker 2"));
+  }
+
+  @Test
+  void aLostMarkerIsRebuiltWithoutAQuestionOnlyWhileTheBackupShowsIt() throws Exception {
+    incident.log.reassign(List.of(1, 3));
+    incident.log.reassign(List.of(1, 2, 3));
+    incident.log.appendInTransaction(7, "order", "paid");
+    incident.log.appendMarker(7, true, 1, 3);
+    incident.produce("later", "value");
+    incident.compare();
+    execute("first", "").ends(0, "is carried out").never("to approve");
+
+    execute("second", "").ends(1, "(lost-commit-marker)", "is not approved");
+
+    assertEquals(1, rebuilds());
   }
 }

@@ -32,13 +32,15 @@ public enum RebuildNeed {
 
   /**
    * A fetch gets the batches that a broker serves. It does not show the indexes, the snapshots and
-   * the checkpoints, nor damage that the broker skips.
+   * the checkpoints, nor damage that the broker skips. A lost marker can be left only in the
+   * producer's state, once the cleaner has removed the transaction's records.
    */
   public static boolean showsInFetch(Assessment planned) {
     return faults(planned).findAny().isPresent()
         && faults(planned)
             .allMatch(each ->
                 KindTable.faultyPartOf(each) == FaultyPart.OTHER
+                    && !KindTable.of(each).lack().isMarker()
                     && (KindMeaning.of(each).isLack()
                         || KindMeaning.of(each) == KindMeaning.CONTRADICTION));
   }
