@@ -91,7 +91,10 @@ class DisputedValuesScriptTest {
   @Test
   void afterNoneItRebuildsAndHasAskedNothingElse() throws Exception {
     String before = cluster.state();
-    Run run = execute("none\n").ends(0, "is carried out").never(CONFIRMATION);
+    Run run =
+        execute("none\n")
+            .ends(0, "has decided no key of foo-0", "is carried out")
+            .never(CONFIRMATION);
     assertEquals(List.of(), cluster.leaders.sent);
     assertEquals(1, Pattern.compile("(?m)Type .*:$").matcher(run.said()).results().count());
     assertTrue(run.said().contains("    foo-0: größe \\ 'x' $(y)\n"), run.said());
@@ -626,5 +629,15 @@ class DisputedValuesScriptTest {
       values.put(key.at("/key/text").asText(), key.at("/replicas/1/value/text").asText());
     }
     return values;
+  }
+
+  @Test
+  void afterNoneThePrintedCommandGivesATableForTheConsumers() throws Exception {
+    String command =
+        execute("none\n").said().replaceFirst("(?s).*this command filled in: ([^\n]*).*", "$1");
+
+    tools.type(command, "").ends(1, "3 keys are undecided", "--decisions FILE");
+
+    assertEquals(List.of(), cluster.leaders.sent);
   }
 }

@@ -162,6 +162,7 @@ class PlanFileTest {
     host.run("remedy", "", Host.SERVER).ends(1, "is of cluster " + ModelCluster.ID);
     host.run("plan", "", "--execute", Host.SERVER, "absent.properties")
         .ends(1, "cannot read absent.properties");
+    host.run("plan", "", "127.0.0.1").ends(1, "lacks a port");
     assertEquals(List.of(), cluster.changes);
     assertFalse(Files.exists(host.file(".local")));
   }

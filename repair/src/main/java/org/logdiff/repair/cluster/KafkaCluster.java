@@ -44,6 +44,7 @@ import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.ReassignmentInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.logdiff.repair.writer.KafkaLeaders;
 import org.logdiff.repair.writer.Leaders;
 
@@ -81,6 +82,12 @@ public final class KafkaCluster implements Cluster {
       throw new ClusterFailure(
           "no broker answers at %s. Check the address, and that CLIENT.PROPERTIES has the listener's security.protocol. If the cluster is slow, set READ_TIMEOUT_MS above %s."
               .formatted(clients.address(), patienceMs),
+          false);
+    } catch (UnsupportedVersionException e) {
+      clients.close();
+      throw new ClusterFailure(
+          clients.address()
+              + " answers, but not as a broker does. Give a broker's port, and not a controller's.",
           false);
     } catch (KafkaException e) {
       clients.close();

@@ -193,7 +193,7 @@ final class ChangeText {
     List<Integer> rebuilt =
         route.rebuilt().stream().filter(id -> !alreadyRebuilt.contains(id)).toList();
     return (rebuilt.isEmpty()
-            ? "no replica is rebuilt"
+            ? (alreadyRebuilt.isEmpty() ? "no" : "no further") + " replica is rebuilt"
             : brokers(rebuilt)
                 + (rebuilt.size() == 1 ? " is" : " are")
                 + " rebuilt from "

@@ -42,6 +42,9 @@ public record Address(String server, Optional<String> propertiesFile, List<Strin
 
   /** Reads the properties as {@code logdiff --bootstrap-server} does. */
   public ClientSettings settings(Console console) {
+    if (!server.matches(".*:\\d+\\s*")) {
+      throw new Stop(server + " lacks a port. Give a broker as HOST:PORT.");
+    }
     ClusterOptions cluster = new ClusterOptions();
     CommandLine parser =
         new CommandLine(cluster)

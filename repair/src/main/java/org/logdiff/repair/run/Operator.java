@@ -90,7 +90,9 @@ public final class Operator {
   /** For what the program cannot check. */
   public void confirm(String question) throws IOException {
     if (!agrees(question, "Type yes to go on:")) {
-      throw new Stop("this was not confirmed.");
+      throw new Stop(
+          "this was not confirmed."
+              + (isAttended() ? "" : " An unattended run takes yes on standard input."));
     }
   }
 
@@ -103,6 +105,11 @@ public final class Operator {
           "This yes came before the question, so it may be meant for another one. In a pipe, give the word approve.");
     }
     return answer.equals(APPROVE) || (!isEarly && answer.equals(YES));
+  }
+
+  /** Where the answers come from, for the log. */
+  public String source() {
+    return isAttended() ? "at the terminal" : "on standard input";
   }
 
   /** For what the program cannot do: it goes on, and ends with status 1. */

@@ -35,7 +35,7 @@ public record PlanFile(String name, RepairPlan plan, String checksum, Path work)
       StringBuilder fields = new StringBuilder();
       String line = next(lines, name);
       for (; !line.startsWith(Script.CHECKSUM); line = next(lines, name)) {
-        fields.append(line).append('\n');
+        fields.append(new String(line.getBytes(ISO_8859_1), UTF_8)).append('\n');
       }
       String checksum = PlanFields.checksum(fields.toString());
       if (!line.equals(Script.CHECKSUM + checksum)) {

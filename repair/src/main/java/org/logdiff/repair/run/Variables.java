@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.RebuildBatches;
+import org.logdiff.cli.compare.script.Script;
 
 /** The settings that a run takes from the environment. An empty variable counts as not set. */
 public record Variables(Map<String, String> environment) {
@@ -73,6 +74,19 @@ public record Variables(Map<String, String> environment) {
           "%s must be a %snumber, but is %s.".formatted(name, least > 0 ? "positive " : "", value));
     }
     return Integer.parseInt(value);
+  }
+
+  /** How the operator can call logdiff, which a script finds even if it is not on the PATH. */
+  public String logdiffProgram() {
+    boolean isOnPath =
+        get("PATH")
+            .map(path ->
+                Stream.of(path.split(":", -1))
+                    .anyMatch(folder -> Files.isExecutable(Path.of(folder, "logdiff"))))
+            .orElse(true);
+    return get("LOGDIFF")
+        .or(() -> isOnPath ? Optional.empty() : Script.installed("logdiff"))
+        .orElse("logdiff");
   }
 
   public List<String> fetchOptions() {

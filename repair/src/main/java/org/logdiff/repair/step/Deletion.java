@@ -157,10 +157,11 @@ final class Deletion {
     // Beside the journal, the saved values pass for that journal's own.
     String saved = PosixShell.word(journal.toString().replaceFirst("\\.journal$", "") + ".jsonl");
     run.operator.say(
-        "To undo the change of all keys: cp %s %s && { logdiff %s --quiet --plan-script undo.sh || [ $? != 2 ]; } && bash undo.sh --execute --write-keys %s --put-back-all %s"
+        "To undo the change of all keys: cp %s %s && { %s %s --quiet --plan-script undo.sh || [ $? = 1 -o $? = 3 ]; } && bash undo.sh --execute --write-keys %s --put-back-all %s"
             .formatted(
                 PosixShell.word(backup + ".jsonl"),
                 saved,
+                PosixShell.word(run.variables.logdiffProgram()),
                 PosixShell.path(backup),
                 saved,
                 run.address().operands().stream()

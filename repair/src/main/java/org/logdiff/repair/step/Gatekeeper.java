@@ -206,7 +206,7 @@ final class Gatekeeper {
       throw new Stop("the change is not approved, so nothing is rebuilt or written for it.");
     }
     logged.add(approval);
-    run.log.add("approval", "the change " + approval + ", at the prompt");
+    run.log.add("approval", "the change " + approval + ", " + run.operator.source());
     ask();
     if (passage.orElseThrow().needsApproval()) {
       throw new Stop("the change is no longer the one that was approved. Run this again.");

@@ -103,6 +103,12 @@ record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
   void offer(Step step) throws IOException {
     List<TopicPartition> offered =
         Lists.except(step.partitions(), run.notes().notedPartitions(Gatekeeper.SAMPLED));
+    List<TopicPartition> sampled = Lists.except(step.partitions(), offered);
+    if (!sampled.isEmpty()) {
+      run.operator.say(
+          "The answer none has decided no key of %s, so this step writes none there, and consumers keep what they have stored. To correct that, have the table of this command filled in: %s"
+              .formatted(Lists.names(sampled), commandFor(Lists.topics(sampled))));
+    }
     if (offered.isEmpty()) {
       return;
     }

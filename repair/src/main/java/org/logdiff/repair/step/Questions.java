@@ -87,6 +87,9 @@ record Questions(
       } else if (named > 0 && answer.equals("some")) {
         takeSome(samples);
       } else if (List.of("", "yes", "none", "some").contains(answer)) {
+        if (!answer.isEmpty()) {
+          run.operator.say("The word " + answer + " is no answer to this question.");
+        }
         return;
       } else {
         values.checkUnchanged();
@@ -139,6 +142,10 @@ record Questions(
       throws IOException {
     long keys = samples.keySet().stream().mapToLong(values.read().summary()::keysOf).sum();
     run.notes().markDone("%s %s of the %s keys".formatted(UNCHECKED, keys - named, keys));
+    run.log.add(
+        "answer",
+        "none stands for %s keys of %s, of which %s were named"
+            .formatted(keys, Lists.names(samples.keySet()), named));
     // In this order, a kill between the two leaves no route without its reason.
     run.notes().notePartitions(Gatekeeper.SAMPLED, samples.keySet());
     routing.rebuildHolders(samples);

@@ -103,6 +103,10 @@ record Readmission(
           () -> checks.progress(broker, copying.stream().map(Entry::partition).toList()));
     }
     if (isRebuild) {
+      run.log.add(
+          "rebuilt",
+          "broker %s is in the ISR of %s again"
+              .formatted(broker, Lists.names(run.state().rebuild.partitions())));
       run.notes().addRows(entries.stream().map(Entry::doneRow).toList());
     }
     run.state().rebuild.replace(List.of());

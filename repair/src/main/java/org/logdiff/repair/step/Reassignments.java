@@ -42,7 +42,10 @@ record Reassignments(
     Map<TopicPartition, Step.Copying> unbuilt = routing.follow(broker, planned, false);
     backups.checkCopiesSaved();
     Map<TopicPartition, Set<Integer>> rebuilt = run.notes().rebuilt();
-    unbuilt.keySet().removeIf(each -> rebuilt.getOrDefault(each, Set.of()).contains(broker));
+    if (unbuilt.keySet().removeIf(each -> rebuilt.getOrDefault(each, Set.of()).contains(broker))
+        && unbuilt.isEmpty()) {
+      run.operator.say("The replicas of broker " + broker + " are rebuilt already.");
+    }
     Map<TopicPartition, Step.Copying> needed = gate.pass(RebuildGate.Way.REASSIGN, broker, unbuilt);
     List<List<TopicPartition>> batches =
         needed.keySet().stream()

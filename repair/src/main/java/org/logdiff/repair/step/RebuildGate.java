@@ -137,7 +137,7 @@ record RebuildGate(
         throw new Stop(
             "the rebuild is not approved. To approve it in an unattended run, give the word approve on standard input.");
       }
-      run.log.add("approval", "the rebuild on broker " + broker + ", at the prompt");
+      run.log.add("approval", "the rebuild on broker " + broker + ", " + run.operator.source());
     }
   }
 

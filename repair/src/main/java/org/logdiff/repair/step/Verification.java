@@ -107,6 +107,10 @@ final class Verification {
     Path next = Path.of(run.file.name().replaceFirst("\\.sh$", "") + ".next.sh");
     Path written = Files.createDirectories(run.work("next")).resolve(next.getFileName());
     int status = compare(run, partitions, List.of("--plan-script", written.toString()));
+    if (status == 0 && !run.state().paused.isEmpty()) {
+      run.operator.say(
+          "The script ends its pause itself, so leave out any command above that does that.");
+    }
     if (status != 1) {
       return status == 0;
     }

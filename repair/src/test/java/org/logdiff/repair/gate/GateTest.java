@@ -437,7 +437,7 @@ class GateTest {
     assertSays(
         topic.add(oldTable("delete", "delete")),
         "1 tombstone",
-        "no replica is rebuilt, and the keys that still differ are written");
+        "no further replica is rebuilt, and the keys that still differ are written");
   }
 
   @Test

@@ -29,7 +29,6 @@ public final class PlanFields {
   static String text(RepairPlan plan) {
     DumperOptions options = new DumperOptions();
     options.setWidth(ScriptText.WIDTH);
-    options.setAllowUnicode(false);
     return new Yaml(options).dump(FIELDS.convertValue(plan, Object.class));
   }
 

@@ -69,7 +69,7 @@ public record Script(
     out.append("#!/bin/sh\n");
     comment(comments, out);
     String fields = PlanFields.text(plan);
-    out.append(START.formatted(PosixShell.quoted(installedProgram())))
+    out.append(START.formatted(PosixShell.quoted(installed(PROGRAM).orElse(""))))
         .append(BEGIN + "\n")
         .append(fields)
         .append(CHECKSUM + PlanFields.checksum(fields) + "\n");
@@ -105,18 +105,17 @@ public record Script(
     }
   }
 
-  /** The launcher of this installation, for a host on which logdiff is not on the PATH. */
-  private static String installedProgram() {
+  /** A launcher of this installation, for a host on which logdiff is not on the PATH. */
+  public static Optional<String> installed(String program) {
     Path jar =
         Path.of(
             URI.create(
                 Script.class.getProtectionDomain().getCodeSource().getLocation().toString()));
     return Stream.iterate(jar.getParent(), Objects::nonNull, Path::getParent)
         .limit(4)
-        .map(folder -> folder.resolve("bin").resolve(PROGRAM))
+        .map(folder -> folder.resolve("bin").resolve(program))
         .filter(Files::isExecutable)
         .findFirst()
-        .map(Path::toString)
-        .orElse("");
+        .map(Path::toString);
   }
 }
