@@ -88,7 +88,9 @@ class WholeBrokerPlanTest {
     JsonRun.of(sample.directory(), "--config", described, "-p", "foo-0", "--plan-script", script);
     String steps = Files.readString(script);
     assertTrue(steps.indexOf("logdiff salvage") > 0, steps);
-    assertTrue(steps.indexOf("logdiff salvage") < steps.indexOf("task: rebuild-on-disk\n  broker: 2"), steps);
+    assertTrue(
+        steps.indexOf("logdiff salvage") < steps.indexOf("task: rebuild-on-disk\n  broker: 2"),
+        steps);
   }
 
   @Test

@@ -291,7 +291,8 @@ class ReleasedTest {
   @MethodSource("releases")
   void optionsStay(Path release) throws IOException {
     for (String line : Files.readAllLines(release.resolve("options.txt"))) {
-      String[] parts = line.split(": ");
+      // These two have become commands of logdiff-repair, and only say so.
+      String[] parts = line.replaceAll(" --(commit|produce)-program", "").split(": ");
       List<String> words =
           List.of(
               succeeding("help", parts[0].isEmpty() ? "compare" : parts[0]).split("[\\s,=\\[]+"));
