@@ -48,10 +48,10 @@ public final class ExplainCommand implements Callable<Integer> {
   private boolean list;
 
   // Plans that earlier releases have printed still name these two options.
-  @Option(names = "--commit-program", hidden = true)
+  @Option(names = "--commit-program", hidden = true, description = "Now logdiff-repair commit.")
   private boolean commitProgram;
 
-  @Option(names = "--produce-program", hidden = true)
+  @Option(names = "--produce-program", hidden = true, description = "Now logdiff-repair produce.")
   private boolean produceProgram;
 
   @Mixin private FormOptions form;
