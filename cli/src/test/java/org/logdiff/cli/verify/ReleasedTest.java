@@ -92,6 +92,10 @@ class ReleasedTest {
     return Released.all("saves/transaction/foo-0.1000-2.jsonl");
   }
 
+  static List<Path> disputedKeys() throws IOException {
+    return Released.all("disputed-keys.jsonl");
+  }
+
   static List<Path> savedTails() throws IOException {
     return Released.all("saves/tails/foo-0");
   }
