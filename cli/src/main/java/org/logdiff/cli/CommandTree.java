@@ -17,6 +17,7 @@ import org.logdiff.cli.check.CheckCommand;
 import org.logdiff.cli.clean.CleanCommand;
 import org.logdiff.cli.collect.CollectCommand;
 import org.logdiff.cli.compare.CompareCommand;
+import org.logdiff.cli.console.Audience;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.explain.ExplainCommand;
 import org.logdiff.cli.export.ExportCommand;
@@ -231,6 +232,7 @@ final class CommandTree {
       FormOptions.recogniseStandardOutput(command);
       console.use(BrokerNames.byNodeId(command.hasMatchedOption("--redact")));
       console.use(RunInputs.of(command, console));
+      console.use(Audience.of(command));
       BrokersWereOption.apply(command, console.view());
       Shown.Scope names = Shown.begin();
       try {

@@ -25,7 +25,7 @@ public final class WriteDocuments {
     for (Map.Entry<String, String> document : documents().entrySet()) {
       Path file = Path.of(arguments[0]).resolve(document.getKey());
       Files.createDirectories(file.getParent());
-      OutputFile.at(file.toString()).write(out -> out.write(document.getValue()));
+      OutputFile.at(file.toString()).write(out -> out.write(document.getValue()), false);
     }
   }
 

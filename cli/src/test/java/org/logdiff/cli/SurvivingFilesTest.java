@@ -62,7 +62,7 @@ class SurvivingFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({STATE + ", rw-rw----", REPORT + ", rw-r-----", BACKUP + ", rwx------"})
+  @CsvSource({STATE + ", rw-------", REPORT + ", rw-r-----", BACKUP + ", rwx------"})
   void aRunAsRootLeavesEverythingToItsOwner(String command, String mode) throws IOException {
     assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root can give a file away");
     Path volume = Files.createDirectory(folder.resolve("volume"));

@@ -17,6 +17,7 @@ import org.logdiff.cli.file.CleanedFiles;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.TemporaryFiles;
+import org.logdiff.live.file.DurableFiles;
 
 /**
  * Where cleaned segments go: those of the last pass into a new directory, if one is wanted; those
@@ -69,7 +70,7 @@ public final class CleanedDirectories implements CleaningReplay.Outputs, AutoClo
       return CleanedOutput.NOWHERE;
     }
     try {
-      return new CleanedFiles(Files.createDirectories(target()));
+      return new CleanedFiles(DurableFiles.createPrivateDirectory(target()));
     } catch (IOException e) {
       throw new UnwritableOutputException(Path.of(wanted.get()), OutputFile.reason(e), e);
     }
@@ -90,7 +91,7 @@ public final class CleanedDirectories implements CleaningReplay.Outputs, AutoClo
     if (wanted.isEmpty() || passes == 0 || passes > temporary.size()) {
       return;
     }
-    Path target = Files.createDirectories(target());
+    Path target = DurableFiles.createPrivateDirectory(target());
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory(passes - 1))) {
       for (Path file : files) {
         Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);

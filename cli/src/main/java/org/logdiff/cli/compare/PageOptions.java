@@ -1,9 +1,9 @@
 package org.logdiff.cli.compare;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -121,7 +121,7 @@ public final class PageOptions {
               try {
                 Path saved = scratch.resolve("saved.jsonl");
                 OutputFile.at(saved.toString())
-                    .write(lines -> keysFile.write(result, false, lines, gaps), true);
+                    .write(lines -> keysFile.write(result, false, lines, gaps));
                 if (DecisionTable.write(console.view(), result.plan(), saved, decoder, out) == 0
                     && gaps.isEmpty()) {
                   console.complain(
@@ -143,7 +143,11 @@ public final class PageOptions {
     if (disputedKeys == null) {
       return true;
     }
-    if (!keepEarlierKeys(console)) {
+    Optional<EarlierSave> earlier;
+    try {
+      earlier = EarlierSave.setAside(disputedKeys);
+    } catch (IOException e) {
+      console.notWritten(disputedKeys, OutputFile.reason(e), "the file there is of an EARLIER run");
       return false;
     }
     Set<String> gaps = new LinkedHashSet<>();
@@ -157,6 +161,12 @@ public final class PageOptions {
                 saved[0] =
                     new DisputedKeysFile(console.view(), console.brokerNames(), decoder)
                         .write(result, isAlsoDecided, out, gaps));
+    if (earlier.isPresent() && !(written && earlier.get().deleteIfWithin(Path.of(disputedKeys)))) {
+      console.advise(
+          "--disputed-keys: the file of an earlier run is now "
+              + earlier.get().aside().getFileName()
+              + ". Keep it, because it may have values that a rebuild has removed since.");
+    }
     if (written && gaps.isEmpty()) {
       if (saved[0] == 0) {
         console.complain(
@@ -172,25 +182,6 @@ public final class PageOptions {
     }
     gaps.forEach(gap -> console.complain("--disputed-keys: the list may be incomplete: " + gap));
     return written && gaps.isEmpty();
-  }
-
-  /** After a rebuild, the file of an earlier run can have values that no replica has any more. */
-  private boolean keepEarlierKeys(Console console) {
-    OutputFile file = OutputFile.at(disputedKeys);
-    try {
-      if (!disputedKeys.equals(FormOptions.STANDARD_OUTPUT)
-          && file.isStored()
-          && Files.size(Path.of(disputedKeys)) > 0) {
-        console.advise(
-            "--disputed-keys: the file of an earlier run is now "
-                + file.setAside().getFileName()
-                + ". Keep it, because it may have values that a rebuild has removed since.");
-      }
-      return true;
-    } catch (IOException e) {
-      console.notWritten(disputedKeys, OutputFile.reason(e), "the file there is of an EARLIER run");
-      return false;
-    }
   }
 
   /** A plan for slim copies has its reader check that the whole copies prove as much. */

@@ -42,6 +42,7 @@ public final class Console {
   private Printable printable;
   private UnaryOperator<String> complaintLayout = UnaryOperator.identity();
   private EvidenceView view;
+  private Audience audience = Audience.ANYONE;
   private String resultsName = "standard output";
   private LongSupplier nanoClock = () -> 0;
   private final InputStream in;
@@ -285,6 +286,15 @@ public final class Console {
   /** Sets the inputs of the command that is about to run. */
   public void use(GivenInputs inputs) {
     printable = printable.with(inputs);
+  }
+
+  /** Sets who may read the reports of the command that is about to run. */
+  public void use(Audience ofCommand) {
+    audience = ofCommand;
+  }
+
+  public boolean areReportsPrivate() {
+    return audience == Audience.OWNER;
   }
 
   /** Has all further hints name the shell's commands. */

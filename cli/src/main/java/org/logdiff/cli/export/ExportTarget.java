@@ -112,7 +112,7 @@ final class ExportTarget {
   private void writeOwnFile(Export export) throws IOException {
     Path path =
         Path.of(out, export.partition().map(Object::toString).orElse("records") + extension);
-    DurableFiles.createDirectories(Path.of(out));
+    DurableFiles.createPrivateDirectory(Path.of(out));
     OutputFile.at(path.toString()).write(file -> write(export, path, file.bytes(), () -> true));
   }
 

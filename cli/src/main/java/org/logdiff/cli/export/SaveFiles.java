@@ -19,7 +19,7 @@ final class SaveFiles implements SaveFolder<OutputStream> {
   SaveFiles(Path folder) {
     this.folder = folder;
     try {
-      DurableFiles.createDirectories(folder);
+      DurableFiles.createPrivateDirectory(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -45,7 +45,7 @@ final class SaveFiles implements SaveFolder<OutputStream> {
     Path file = folder.resolve(name);
     boolean[] isReading = {false};
     try {
-      DurableFiles.createDirectories(file.toAbsolutePath().getParent());
+      DurableFiles.createPrivateDirectory(file.toAbsolutePath().getParent());
       OutputFile.at(file.toString())
           .write(out -> {
             isReading[0] = true;

@@ -4,6 +4,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
@@ -13,6 +14,7 @@ import org.logdiff.analysis.diagnosis.cleaner.CleanedOutput;
 import org.logdiff.analysis.diagnosis.cleaner.UnwritableOutputException;
 import org.logdiff.format.layout.LogFileName;
 import org.logdiff.format.layout.LogFileName.Kind;
+import org.logdiff.live.file.DurableFiles;
 
 /** Writes the segments of a pass into a directory; never over a file that is there. */
 public final class CleanedFiles implements CleanedOutput {
@@ -67,10 +69,12 @@ public final class CleanedFiles implements CleanedOutput {
 
   private void open(Kind kind) throws IOException {
     try {
+      DurableFiles.create(path(kind), true);
       streams.put(
           kind,
           new BufferedOutputStream(
-              Files.newOutputStream(path(kind), StandardOpenOption.CREATE_NEW)));
+              Files.newOutputStream(
+                  path(kind), StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)));
     } catch (IOException e) {
       throw unwritable(kind, e);
     }

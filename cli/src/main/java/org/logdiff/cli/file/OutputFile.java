@@ -103,16 +103,17 @@ public final class OutputFile {
   /**
    * Writes to a temporary name beside it first, so that no half-written file is ever seen under the
    * name ({@link DurableFiles}). A pipe, a device and a file that the shell has opened are written
-   * directly.
+   * directly. Only its owner may read the file.
    */
   public void write(Content content) throws IOException {
-    write(content, false);
+    write(content, true);
   }
 
   /**
    * As {@link #write(Content)}.
    *
-   * @param isPrivate whether only its owner may read it, from the first byte on
+   * @param isPrivate whether only its owner may read it, from the first byte on. False only for a
+   *     file that has no key, no value and no hash of one
    */
   public void write(Content content, boolean isPrivate) throws IOException {
     Path target = target();

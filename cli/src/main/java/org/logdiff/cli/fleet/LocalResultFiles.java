@@ -22,7 +22,7 @@ public record LocalResultFiles(Path folder) implements ResultFiles {
   public void write(String name, byte[] content) throws IOException {
     Path file = folder.resolve(name);
     Files.createDirectories(file.getParent());
-    OutputFile.at(file.toString()).write(out -> out.bytes().write(content));
+    OutputFile.at(file.toString()).write(out -> out.bytes().write(content), false);
   }
 
   @Override

@@ -211,7 +211,8 @@ public class FormOptions {
       if (STANDARD_OUTPUT.equals(json)) {
         streaming.to(console.lines(), null);
       } else if (wantsFile()) {
-        OutputFile.at(json).write(file -> streaming.to(file, console.out()));
+        OutputFile.at(json)
+            .write(file -> streaming.to(file, console.out()), console.areReportsPrivate());
         console.written(json);
       } else {
         streaming.to(null, console.out());
@@ -235,7 +236,7 @@ public class FormOptions {
    * @return false if it could not be written; this has then been complained about
    */
   public static boolean writeTo(String file, Console console, Rendering rendering) {
-    return writeTo(file, false, console, rendering);
+    return writeTo(file, console.areReportsPrivate(), console, rendering);
   }
 
   /**

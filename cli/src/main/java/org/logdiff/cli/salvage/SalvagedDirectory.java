@@ -76,7 +76,7 @@ public final class SalvagedDirectory implements SalvageOutput, AutoCloseable {
 
   /** Gives it its name. */
   public void publish() throws IOException {
-    DurableFiles.publish(files, target, false);
+    DurableFiles.publish(files, target, true);
   }
 
   @Override

@@ -120,15 +120,13 @@ final class LineRunner {
     session.console().out().flush();
     int[] status = {SessionCommand.DONE};
     try {
-      file.write(
-          out -> {
-            Path earlier = Path.of(output.file());
-            if (output.appends() && Files.isRegularFile(earlier)) {
-              Files.copy(earlier, out.bytes());
-            }
-            status[0] = session.writingTo(out.bytes(), output.file(), () -> run(words));
-          },
-          true);
+      file.write(out -> {
+        Path earlier = Path.of(output.file());
+        if (output.appends() && Files.isRegularFile(earlier)) {
+          Files.copy(earlier, out.bytes());
+        }
+        status[0] = session.writingTo(out.bytes(), output.file(), () -> run(words));
+      });
       return status[0];
     } catch (IOException e) {
       session.console().complain("cannot write " + output.file() + ": " + OutputFile.reason(e));

@@ -115,7 +115,7 @@ final class WatchDirectory implements AutoCloseable {
   void write(ComparisonKind kind, ComparisonRecord record, Consumer<String> complaints) {
     String file = file(kind, "json").toString();
     try {
-      OutputFile.at(file).write(out -> out.write(JSON.writeValueAsString(record)));
+      OutputFile.at(file).write(out -> out.write(JSON.writeValueAsString(record)), false);
     } catch (IOException e) {
       complaints.accept("cannot write " + file + ": " + OutputFile.reason(e));
     }

@@ -140,11 +140,11 @@ class OutputFileTest {
     Path file = Files.createFile(folder.resolve("records.jsonl"));
     for (String mode : List.of("rw-------", "rw-r-----", "rwxrwxr-x")) {
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
-      OutputFile.at(file.toString()).write(out -> out.write(mode));
+      OutputFile.at(file.toString()).write(out -> out.write(mode), false);
       assertEquals(mode, Files.readString(file));
       assertEquals(mode, PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     }
-    OutputFile.at(file.toString()).write(out -> out.write("keys"), true);
+    OutputFile.at(file.toString()).write(out -> out.write("keys"));
     assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
   }
 

@@ -31,6 +31,9 @@ public final class DurableFiles {
   /** What fsync answers on a file system that cannot sync a directory, such as some of SMB. */
   private static final String UNSUPPORTED = "(?s).*(Invalid argument|not supported).*";
 
+  private static final Set<PosixFilePermission> OF_OWNER =
+      Set.copyOf(PosixFilePermissions.fromString("rwx------"));
+
   private DurableFiles() {}
 
   /**
@@ -79,12 +82,22 @@ public final class DurableFiles {
     return directory;
   }
 
+  /** The same for a directory of keys or values. One that exists already keeps its mode. */
+  public static Path createPrivateDirectory(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      createDirectories(directory);
+      closeToOthers(directory);
+    }
+    return directory;
+  }
+
   /**
    * Syncs a file, or a directory with all that is in it, renames it, and syncs the new name. It
    * gets the owner, the group and the mode of the file or the empty directory that it replaces.
    *
    * @param target as {@link #target} gives it
-   * @param isPrivate whether it has keys or values, so that the mode is limited to its owner
+   * @param isPrivate whether it has keys, values or hashes of them, so that every mode is limited
+   *     to the owner
    */
   public static void publish(Path temporary, Path target, boolean isPrivate) throws IOException {
     Optional<PosixFileAttributes> old = attributes(target);
@@ -96,6 +109,9 @@ public final class DurableFiles {
           } else if (old.isPresent()) {
             isAllowed(() -> view(path).setGroup(old.get().group()));
             isAllowed(() -> view(path).setOwner(old.get().owner()));
+          }
+          if (isPrivate) {
+            closeToOthers(path);
           }
         });
     Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
@@ -119,10 +135,19 @@ public final class DurableFiles {
       permissions.removeAll(PosixFilePermissions.fromString("---rwx---"));
     }
     if (isPrivate) {
-      permissions.retainAll(PosixFilePermissions.fromString("rwx------"));
+      permissions.retainAll(OF_OWNER);
     }
     isAllowed(() -> view.setPermissions(permissions));
     isAllowed(() -> view.setOwner(old.owner()));
+  }
+
+  private static void closeToOthers(Path path) throws IOException {
+    Optional<PosixFileAttributes> present = attributes(path);
+    if (present.isPresent() && !OF_OWNER.containsAll(present.get().permissions())) {
+      Set<PosixFilePermission> permissions = new HashSet<>(present.get().permissions());
+      permissions.retainAll(OF_OWNER);
+      isAllowed(() -> view(path).setPermissions(permissions));
+    }
   }
 
   private interface Change {

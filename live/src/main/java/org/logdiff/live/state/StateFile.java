@@ -212,7 +212,7 @@ public final class StateFile {
     Path temporary = beside(file, ".tmp");
     Files.deleteIfExists(temporary);
     try {
-      DurableFiles.create(temporary, Files.exists(file));
+      DurableFiles.create(temporary, true); // the symptoms of a loss are hashes of keys
       try (OutputStream out =
           new BufferedOutputStream(
               Files.newOutputStream(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
@@ -221,7 +221,7 @@ public final class StateFile {
         StateJson.writeUpToChecksum(state, new CheckedOutputStream(out, crc));
         out.write(end(crc.getValue()).getBytes(US_ASCII));
       }
-      DurableFiles.publish(temporary, file, false);
+      DurableFiles.publish(temporary, file, true);
     } catch (AccessDeniedException e) {
       throw e;
     } catch (IOException e) {

@@ -115,7 +115,7 @@ class StateFileTest {
   }
 
   @Test
-  void aLinkAndThePermissionsStayAndTheRestOfAKilledRunIsRemoved() throws IOException {
+  void aLinkStaysOnlyTheOwnerMayReadAndTheRestOfAKilledRunIsRemoved() throws IOException {
     Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-r-----"));
     Path rest = Files.writeString(folder.resolve("orders.state.tmp"), "{\"format\":");
     Path link = Files.createSymbolicLink(folder.resolve("link"), path);
@@ -124,7 +124,7 @@ class StateFileTest {
 
     assertTrue(Files.isSymbolicLink(link) && Files.notExists(rest));
     assertTrue(file.read(CLUSTER).of(foo(5)).isPresent());
-    assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(path)));
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(path)));
   }
 
   @Test

@@ -169,7 +169,7 @@ public final class RescueWords {
                 ? "Stop every broker that has " + name + ", and replace its empty directory"
                 : "Stop " + Words.and(brokers) + ", and replace " + name);
     String how =
-        " as the user that runs Kafka, with the new directory copied to that host. The log dir needs "
+        " as the user that runs Kafka, with the new directory copied to that host and owned by that user (chown -R). The log dir needs "
             + Figures.bytes(replacement.logBytes())
             + " of free space. The old directory is kept, and nothing is changed if the copy fails or "
             + (isEmptyThere ? "it has records." : "its log has changed since it was read.");

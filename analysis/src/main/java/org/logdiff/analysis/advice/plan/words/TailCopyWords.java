@@ -81,7 +81,7 @@ record TailCopyWords(Subject subject) {
     }
     return advice
         .say(
-            "Copy the contents of each folder %s into that folder of the backup directory on %s (%s in all). There, add the batches to each log dir, as the user that runs Kafka. The command keeps every intact batch, and skips a log that has changed since logdiff read it."
+            "Copy the contents of each folder %s into that folder of the backup directory on %s (%s in all). There, add the batches to each log dir, as the user that runs Kafka, who must own those files (chown -R). The command keeps every intact batch, and skips a log that has changed since logdiff read it."
                 .formatted(
                     folder(),
                     recipient.name(),
