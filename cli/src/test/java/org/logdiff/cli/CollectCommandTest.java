@@ -60,6 +60,15 @@ class CollectCommandTest {
   @TempDir Path folder;
 
   @Test
+  void aCopyWithRealKeysSaysSo() throws IOException {
+    Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef0123456789abcdef");
+    List<Object> collect = List.of("collect", brokers.get(0), "--to", folder.resolve("a.tar.zst"));
+
+    assertTrue(SlimRuns.run(collect).err().contains("has the real keys"));
+    assertFalse(SlimRuns.run(collect, "--redact", secret).err().contains("real keys"));
+  }
+
+  @Test
   void aControllerTakesTheBrokersOptionsButABrokerMustHaveThePartition() throws IOException {
     Path broker = Samples.named("healthy").copyTo(folder).broker("kafka2");
     Path controller = Files.createDirectory(folder.resolve("controller"));

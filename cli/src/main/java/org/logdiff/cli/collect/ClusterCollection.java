@@ -229,6 +229,9 @@ public final class ClusterCollection {
             + (isWhole
                 ? ", each up to its high watermark."
                 : ". They have hashes in place of values, and are no backup: --whole makes one."));
+    if (!isWhole && request.secret().isEmpty()) {
+      console.advise(CollectCommand.NOT_REDACTED);
+    }
     boolean lacksTopics = isWhole && !fetch.goneTopics().isEmpty();
     if (lacksTopics) {
       console.complain(

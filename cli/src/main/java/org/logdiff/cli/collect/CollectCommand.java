@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Makes a slim copy of one broker, to compare elsewhere.",
       "The archive has hashes instead of values, and the other commands take it instead of"
-          + " the log dir. It is not a backup."
+          + " the log dir. It is not a backup. Without --redact, it has the real keys."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
@@ -55,6 +55,10 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExample:%n",
     footer = "  ssh kafka1 logdiff collect /var/lib/kafka -p foo-0 >kafka1.tar.zst")
 public final class CollectCommand extends ConsoleCommand {
+  static final String NOT_REDACTED =
+      "The copy has the real keys, and hashes by which a short value can be guessed."
+          + " --redact FILE hides both.";
+
   private static final long LARGEST_BUFFER_BYTES = 256L << 20;
 
   @Parameters(
@@ -217,6 +221,9 @@ public final class CollectCommand extends ConsoleCommand {
             + ", for "
             + Figures.count(report.originalBytes(), "byte")
             + " of logs. It is not a backup.");
+    if (secret == null) {
+      console.advise(NOT_REDACTED);
+    }
     if (report.verbatimBytes() > 0) {
       console.advise(
           report.verbatimBytes()
