@@ -147,7 +147,7 @@ class CleanerTableTest {
   void theKeyIsNamedAsFarAsItIsAskedFor() {
     String hidden = run(1, "clean " + LOST);
     assertFalse(hidden.contains("user-17"), hidden);
-    assertHas("Key: sha256:9da2aeb2", hidden);
+    assertHas("Key: hidden", hidden);
     assertHas("Key: \"user-17\"", run(1, "clean -k " + LOST));
     assertHas("Key: \"size\"", run(1, "clean -k --explain 2 " + LOST));
     assertHas("Offset 1, key \"user-17\"", run(0, "clean --key user-17 " + LOST + "/kafka2"));
@@ -175,7 +175,7 @@ class CleanerTableTest {
   @Test
   void theCommandThatKeyAdvisesShowsTheLoss() {
     TestConsole test = TestConsole.pipe();
-    Program.run(test.console, "key", "user-17", LOST);
+    Program.run(test.console, "key", "user-17", LOST, "-k");
     Matcher advice = Pattern.compile("logdiff clean .* (-p \\S+ --key \\S+)").matcher(test.out());
     assertTrue(advice.find(), test::out);
     assertHas("value at 1", run(1, "clean " + LOST + " " + advice.group(1)));

@@ -106,7 +106,7 @@ class EvidenceOptionsTest {
 
   @Test
   void aRedactedDocumentHoldsNoHashThatCanBeGuessed() throws IOException {
-    String plain = run(1, "lost-tombstone", "--manifest");
+    String plain = run(1, "lost-tombstone", "--manifest", "--show-values");
     String redacted = run(1, "lost-tombstone", "--manifest", "--redact", salt());
     JsonNode open = document(plain);
     JsonNode closed = document(redacted);
@@ -139,7 +139,7 @@ class EvidenceOptionsTest {
 
   @Test
   void aHashIsRevealedToWhoHasTheFilesAndTheSalt() throws IOException {
-    String plain = document(run(1, "lost-tombstone")).at(HASH).asText();
+    String plain = document(run(1, "lost-tombstone", "-k")).at(HASH).asText();
     assertEquals(
         KEY,
         document(run(1, "lost-tombstone", "--reveal", plain)).at(FINDING + "/key/text").asText());

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.cli.output.key.KeyDigest;
+import org.logdiff.format.Bytes;
 import org.logdiff.samples.Samples;
 
 /** Real brokers gave group billing its deleted offset again, and group shipping none. */
@@ -33,7 +35,7 @@ class ImpactsInReportsTest {
 
   @Test
   void aRedactedReportHasNoHashThatCanBeGuessed() throws IOException {
-    String plain = impacts(BROKERS).at("/0/names/0/name").asText();
+    String plain = KeyDigest.of(Bytes.ofUtf8("shipping")).substring(0, 15);
     for (String output : outputs(List.of("--redact", secret(), "--redact-topics"))) {
       assertTrue(output.contains("UNSTABLE_OFFSET_COMMIT"), output);
       for (String hidden : List.of("billing", "shipping", "foo-0", plain)) {
@@ -44,7 +46,7 @@ class ImpactsInReportsTest {
 
   @Test
   void oneNameCanBeRevealed() throws IOException {
-    String hash = impacts(BROKERS).at("/0/names/0/name").asText();
+    String hash = KeyDigest.of(Bytes.ofUtf8("shipping"));
     SlimRuns.Run run = SlimRuns.run(BROKERS, PARTITION, "--reveal", hash);
     assertEquals("", run.err());
     assertTrue(run.out().contains("shipping") && !run.out().contains("billing"), run.out());

@@ -49,7 +49,7 @@ class KeyCommandTest {
     String history = out(0, "key", text, LOST);
     assertTrue(Pattern.compile("latest +none +value at 1 +none").matcher(history).find(), history);
     String hex = "0x" + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
-    String hash = hashIn(out(1, LOST));
+    String hash = "sha256:9da2aeb24657b466..."; // as inspect and earlier releases print it
     assertEquals(history, out(0, "key", hex, LOST));
     assertEquals(history, out(0, "key", hash, LOST));
     assertTrue(out(0, "inspect", LOST, "-k", "--key", hash).contains('"' + text + '"'));

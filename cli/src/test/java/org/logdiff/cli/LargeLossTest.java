@@ -154,7 +154,7 @@ class LargeLossTest {
     }
     assertEquals(
         sum.mod(BigInteger.TWO.pow(128)),
-        new BigInteger(incident(1).at("/losses/0/keysDigest").asText(), 16));
+        new BigInteger(incident(1, "-k").at("/losses/0/keysDigest").asText(), 16));
   }
 
   @Test
@@ -168,7 +168,7 @@ class LargeLossTest {
 
   @Test
   void aRedactedIncidentDocumentHasNoNameAndCanBeVerified() throws IOException {
-    JsonNode plain = incident(1);
+    JsonNode plain = incident(1, "-k");
     Path secret = Files.writeString(results.resolve("secret"), "sixteen bytes or more");
     JsonNode redacted = incident(1, "--redact", secret, "--redact-topics");
     assertEquals(LOST, redacted.at("/losses/0/keys").asInt());

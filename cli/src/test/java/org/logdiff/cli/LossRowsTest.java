@@ -102,16 +102,11 @@ class LossRowsTest {
   }
 
   @Test
-  void aKeyIsAHashThatRevealsIt() {
+  void aKeyIsHiddenUnlessItsHashRevealsIt() {
     String screen = run("lost-tombstone", "-p", "foo-0");
     assertFalse(screen.contains("user-17"), screen);
-    String hash =
-        Pattern.compile("key (sha256:\\w+)")
-            .matcher(screen)
-            .results()
-            .findFirst()
-            .orElseThrow()
-            .group(1);
+    assertTrue(screen.contains("the tombstone of a key"), screen);
+    String hash = "sha256:9da2aeb2"; // printf user-17 | sha256sum
     assertTrue(run("lost-tombstone", "--reveal", hash).contains("key \"user-17\""));
     assertTrue(run("lost-tombstone", "-k").contains("key \"user-17\""));
   }

@@ -53,7 +53,7 @@ class ManyMarkersTest {
   void theJsonHasEachMarkerWithItsProof() {
     assertEquals(MARKERS, Set.copyOf(findings.findValuesAsText("fingerprint")).size());
     for (JsonNode finding : findings) {
-      assertEquals(64, finding.at("/exhibits/0/sha256").asText().length(), finding::toString);
+      assertTrue(finding.at("/exhibits/0/header").isObject(), finding::toString);
       assertEquals(findings.at("/0/remedy"), finding.get("remedy"));
     }
   }

@@ -219,15 +219,15 @@ class PastedCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"-k, --key user-17", "-v, --key sha256:9da2aeb24657b466"})
+  @CsvSource({"-k, --key user-17", "-v, --key KEY"})
   void theCommandForTheCleanerHasTheKeyAsFarAsItIsShown(String option, String key)
       throws Exception {
     String[] words = words(copy(TOMBSTONE), "key user-17 1 2 3 " + option);
     String clean = commandsWithInputs(run(TestConsole.pipe(), words).out()).get(1);
 
     assertTrue(clean.startsWith("logdiff clean ") && clean.endsWith(key), clean);
-    String answer = run(TestConsole.pipe(), split(clean)).out();
-    assertTrue(answer.contains(key.contains("user") ? "user-17" : "sha256:9da2aeb2"), answer);
+    String answer = run(TestConsole.pipe(), split(clean.replace("KEY", "user-17"))).out();
+    assertTrue(answer.contains("user-17"), answer);
   }
 
   @Test

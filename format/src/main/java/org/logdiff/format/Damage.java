@@ -42,8 +42,26 @@ public record Damage(
         : OptionalLong.empty();
   }
 
+  /** The field and what the file says, for a report. */
+  public String fieldAsStored() {
+    return isChecksum() ? field + " does not match" : field + " stored " + stored;
+  }
+
+  /** The same, with what it should say. */
+  public String contrast() {
+    return fieldAsStored() + (isChecksum() ? "" : ", expected " + expected);
+  }
+
+  /** A checksum lets a reader test a guess of the records, so no sentence has its numbers. */
+  private boolean isChecksum() {
+    return kind == DamageKind.CHECKSUM;
+  }
+
   @Override
   public String toString() {
-    return field + " at position " + position + ": stored " + stored + ", expected " + expected;
+    return field
+        + " at position "
+        + position
+        + (isChecksum() ? ": does not match" : ": stored " + stored + ", expected " + expected);
   }
 }

@@ -27,6 +27,7 @@ public final class FindingBuilder {
   private Picture picture;
   private FindingDetail detail = FindingDetail.NONE;
   private List<String> aliases = List.of();
+  private String earlierFingerprint;
   private LifeEvent event;
   private boolean isPlaceAssumed;
   private List<OffsetRange> records = List.of();
@@ -149,6 +150,12 @@ public final class FindingBuilder {
     return this;
   }
 
+  /** The one that releases up to 0.9.0 gave it, if that was another. */
+  public FindingBuilder earlierFingerprint(String other) {
+    earlierFingerprint = other;
+    return this;
+  }
+
   public FindingBuilder timeline(List<TimelineEntry> clauses) {
     timeline = clauses;
     return this;
@@ -198,6 +205,14 @@ public final class FindingBuilder {
         event == null
             ? null
             : new Fault(event, producerId, candidateOffsets, isPlaceAssumed, records),
-        aliases.isEmpty() ? detail : detail.with(it -> it.aliases = List.copyOf(aliases)));
+        withOtherFingerprints());
+  }
+
+  private FindingDetail withOtherFingerprints() {
+    FindingDetail known =
+        aliases.isEmpty() ? detail : detail.with(it -> it.aliases = List.copyOf(aliases));
+    return earlierFingerprint == null
+        ? known
+        : known.with(it -> it.earlierFingerprint = earlierFingerprint);
   }
 }

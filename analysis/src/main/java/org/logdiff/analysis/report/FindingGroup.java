@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
+import org.logdiff.analysis.diagnosis.assess.EarlierFingerprints;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
@@ -124,7 +125,7 @@ public record FindingGroup(List<Finding> findings) {
       return fingerprints;
     }
     findings.stream()
-        .filter(finding -> known.containsAll(FurtherKeys.fingerprints(List.of(finding))))
+        .filter(finding -> EarlierFingerprints.isEachAmong(finding, known))
         .map(Finding::fingerprint)
         .forEach(fingerprints::add);
     // A group was shown without the findings that were known by then.
@@ -133,7 +134,7 @@ public record FindingGroup(List<Finding> findings) {
             findings,
             findings.stream().filter(f -> !fingerprints.contains(f.fingerprint())).toList())) {
       of(shown).stream()
-          .filter(group -> known.contains(group.fingerprint()))
+          .filter(group -> EarlierFingerprints.isAmong(group, known))
           .forEach(group -> group.findings().forEach(f -> fingerprints.add(f.fingerprint())));
     }
     Set<String> byAlias = Aliases.muted(findings, known, UnaryOperator.identity());

@@ -304,6 +304,9 @@ public final class CleanCommand extends ConsoleCommand {
     new RecordKeys(console, report.replica().stream().map(each -> each.directory()).toList())
         .at(offsets)
         .forEach((offset, bytes) -> {
+          if (line.hides(bytes)) {
+            return;
+          }
           String partition = report.partition().orElseThrow();
           String name = line.inShort(partition, new KeyEvidence(bytes), List.of());
           boolean isOfOtherKey = !named.computeIfAbsent(name, any -> bytes).equals(bytes);

@@ -271,7 +271,11 @@ public record CleaningJson(
           explanation.holder().map(BatchJson::of).orElse(null),
           explanation.isByFullPass() ? null : explanation.passNumber(),
           PassJson.of(explanation.pass()),
-          explanation.place().flatMap(OffsetPlace::batch).map(HeaderJson::of).orElse(null),
+          explanation
+              .place()
+              .flatMap(OffsetPlace::batch)
+              .map(header -> HeaderJson.of(header, header.isControl()))
+              .orElse(null),
           explanation.abortedAround().stream()
               .map(
                   each -> new AbortedJson(each.producerId(), each.firstOffset(), each.lastOffset()))

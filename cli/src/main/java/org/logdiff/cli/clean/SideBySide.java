@@ -129,10 +129,10 @@ record SideBySide(
   private String examples(String partition, Finding finding) {
     KeyLine line = keys.line(console.printable());
     LossDetail.Keys all = finding.detail().loss().keys();
-    return (all.count() > all.examples().size() ? "For example: " : "Keys: ")
-        + Words.and(
-            all.examples().stream().map(key -> line.inShort(partition, key, List.of())).toList())
-        + ".";
+    List<String> names = line.inShort(partition, all.examples(), List.of());
+    return names.isEmpty()
+        ? "Keys: hidden" + line.howToShow("keys") + "."
+        : (all.count() > names.size() ? "For example: " : "Keys: ") + Words.and(names) + ".";
   }
 
   private void render(

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Results;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
+import org.logdiff.analysis.diagnosis.assess.EarlierFingerprints;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KeyLists;
 import org.logdiff.analysis.evidence.bulk.LazyList;
@@ -45,13 +46,16 @@ public final class Excerpt {
     return report.partitions().stream()
         .flatMap(partition -> FindingGroup.of(partition.findings()).stream())
         .flatMap(group -> {
-          boolean isGroup = group.fingerprint().equals(word) || Aliases.lasting(group).equals(word);
+          boolean isGroup =
+              EarlierFingerprints.isAmong(group, Set.of(word))
+                  || Aliases.lasting(group).equals(word);
           return group.findings().stream()
               .filter(finding ->
                   isGroup
                       || finding.kind().id().equals(word)
                       || (word.length() == finding.fingerprint().length()
-                          && FurtherKeys.fingerprints(List.of(finding)).contains(word)));
+                          && (FurtherKeys.fingerprints(List.of(finding)).contains(word)
+                              || EarlierFingerprints.of(List.of(finding)).contains(word))));
         })
         .map(Finding::fingerprint)
         .toList();

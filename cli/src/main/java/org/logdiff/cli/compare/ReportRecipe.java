@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,9 +17,11 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Results;
 import org.logdiff.analysis.command.start.GivenCluster;
+import org.logdiff.analysis.diagnosis.assess.EarlierFingerprints;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.evidence.replica.intake.Intake;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.json.RequestJson;
 import org.logdiff.cli.option.BrokersWereOption;
 import org.logdiff.cli.option.KnownInReport;
@@ -157,7 +160,7 @@ public record ReportRecipe(
     // Anybody could test a guessed key against a fingerprint that was made without the secret.
     Stream<String> fingerprints =
         redaction == Redaction.NONE
-            ? known.stream()
+            ? knownAsToday(shown).stream()
             : shown.partitions().stream()
                 .flatMap(partition ->
                     FurtherKeys.muting(partition.background().knownFindings(), partition.findings())
@@ -176,6 +179,21 @@ public record ReportRecipe(
         options.stream().map(redaction::ofOption).toList(),
         fingerprints.sorted().toList(),
         hasQuestion ? request.statement().commandLine() : List.of());
+  }
+
+  /** The same holds for the fingerprints of earlier releases, so the present ones replace them. */
+  private Set<String> knownAsToday(ComparisonReport shown) {
+    Set<String> today = new HashSet<>(known);
+    for (PartitionReport partition : shown.partitions()) {
+      EarlierFingerprints.forEach(
+          partition.background().knownFindings(),
+          (earlier, present) -> {
+            if (today.remove(earlier)) {
+              today.add(present);
+            }
+          });
+    }
+    return today;
   }
 
   /** How many of the brokers' directories hold segments themselves. */

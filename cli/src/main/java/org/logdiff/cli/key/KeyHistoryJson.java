@@ -86,16 +86,21 @@ public record KeyHistoryJson(
                     Names.of(version.outcome()),
                     keys.salt().isPresent()
                         ? redacted(version, keys)
-                        : BytesJson.of(
-                            version.value(),
-                            showsValues,
-                            null,
-                            history
-                                .message(version)
-                                .map(message -> MessageJson.of(message, showsValues))
-                                .orElse(null))))
+                        : value(history, version, showsValues)))
             .toList(),
         replica.latest().filter(version -> version.value().isEmpty()).isPresent());
+  }
+
+  /** Null for a tombstone. A value that is not shown has no hash either. */
+  private static BytesJson value(KeyHistory history, KeyHistory.Version version, boolean isShown) {
+    MessageJson message =
+        history.message(version).map(each -> MessageJson.of(each, isShown)).orElse(null);
+    return isShown
+        ? BytesJson.of(version.value(), true, null, message)
+        : version
+            .value()
+            .map(value -> new BytesJson(value.length(), null, null, null, null, null, message))
+            .orElse(null);
   }
 
   /** Null for a tombstone. */
@@ -103,7 +108,7 @@ public record KeyHistoryJson(
     return version
         .value()
         .map(value ->
-            new BytesJson(value.length(), keys.digest(value), null, null, null, null, null))
+            new BytesJson(value.length(), keys.digestOrNull(value), null, null, null, null, null))
         .orElse(null);
   }
 }

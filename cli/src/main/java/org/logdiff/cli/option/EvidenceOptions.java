@@ -14,19 +14,20 @@ public final class EvidenceOptions {
   @Option(
       names = "--show-values",
       description =
-          "Include the raw bytes of the evidence in the JSON, keys and values too, so that it can be verified without the files. Default: only hashes.")
+          "Include the raw bytes of the evidence in the JSON, keys and values too, so that it can be verified without the files. Default: not even their hashes.")
   private boolean showValues;
 
   @Option(
       names = "--manifest",
-      description = "Include the SHA-256 of every examined file in the JSON. Reads them once more.")
+      description =
+          "Include the SHA-256 of every examined file in the JSON. Reads them once more. A small file can be guessed from its hash.")
   private boolean manifest;
 
   @Option(
       names = "--reveal",
       paramLabel = "HASH",
       description =
-          "Show the key that has this hash. If the hash was made with --redact, pass that too.")
+          "Show the key that has this hash, as inspect prints it. If the hash was made with --redact, pass that too.")
   private String reveal;
 
   public boolean showsValues() {
@@ -39,7 +40,7 @@ public final class EvidenceOptions {
 
   /** How keys are shown. */
   public KeyDisclosure keys(boolean showsKeys, Optional<Salt> salt) {
-    return new KeyDisclosure(showsKeys, Optional.ofNullable(reveal), salt);
+    return new KeyDisclosure(showsKeys, Optional.ofNullable(reveal), salt).showingBytes(showValues);
   }
 
   /** What is to be said if a key was asked for by its hash and no finding is about it. */

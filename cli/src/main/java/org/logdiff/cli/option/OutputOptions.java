@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 public final class OutputOptions extends FormOptions {
   @Option(
       names = {"-k", "--show-keys"},
-      description = "Show record keys. Default: only their sizes and hashes.")
+      description = "Show record keys. Default: only their sizes.")
   private boolean showKeys;
 
   public boolean showsKeys() {

@@ -24,7 +24,6 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
 import org.logdiff.cli.console.Paint.Style;
-import org.logdiff.cli.inspect.RecordCells;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.KeyLine;
@@ -229,7 +228,8 @@ final class FindingsCommand extends ShowingCommand {
                         TopicPartition.parse(each.partition()).orElseThrow().topic(),
                         new KeyEvidence(member.key())))
                 .with(List.of(), List.of());
-        String other = "offset " + member.valueOffset() + ", " + key(ofKey);
+        String other =
+            "offset " + member.valueOffset() + shownKey(ofKey).map(", "::concat).orElse("");
         if (hasAllWords(each, other, ofKey)) {
           rows.add(
               new FindingRows.Row(
@@ -332,7 +332,7 @@ final class FindingsCommand extends ShowingCommand {
       parts.add("at " + finding.candidateOffsets().get(0).first() + " or later");
     }
     if (finding.key() != null) {
-      parts.add(key(finding));
+      shownKey(finding).ifPresent(parts::add);
     } else if (finding.producerId() != null) {
       parts.add("p" + finding.producerId());
     }
@@ -341,12 +341,9 @@ final class FindingsCommand extends ShowingCommand {
         : String.join(", ", parts);
   }
 
-  private String key(Finding finding) {
+  private Optional<String> shownKey(Finding finding) {
     KeyDisclosure keys = session().settings().keys();
-    if (!keys.showsAll()) {
-      return keys.digest(finding.key().bytes()).substring(0, RecordCells.HASH_COLUMNS);
-    }
-    return decoded(finding, keys);
+    return keys.showsAll() ? Optional.of(decoded(finding, keys)) : Optional.empty();
   }
 
   private String decoded(Finding finding, KeyDisclosure keys) {

@@ -99,11 +99,16 @@ final class SessionExportCommand extends SessionCommand {
     Map.Entry<ReportRecipe, Result<ComparisonReport>> whole =
         comparisons.detailed(hasValues, isPage, isEvidence, fingerprints);
     Result<ComparisonReport> result = Excerpt.of(whole.getValue(), List.copyOf(fingerprints));
+    KeyDisclosure keys = KeyDisclosure.of(session().settings().showsKeys()).showingBytes(hasValues);
     RunJson run = RunJson.since(session().start(), session().console().hostName());
     try {
       output.write(out -> {
         if (isPage) {
-          new HtmlReport(runner.tool(), run, session().settings().keys(), session().comparedNames())
+          new HtmlReport(
+                  runner.tool(),
+                  run,
+                  keys.decodedBy(session().settings().decoder()),
+                  session().comparedNames())
               .provingAll(!chosen.isEmpty())
               .numberedAsIn(whole.getValue())
               .with(session().printableForFindings().inputs())
@@ -125,7 +130,7 @@ final class SessionExportCommand extends SessionCommand {
                       run,
                       recipe(whole.getKey(), fingerprints)
                           .json(session().view(), whole.getValue().report(), Redaction.NONE),
-                      KeyDisclosure.of(session().settings().showsKeys()),
+                      keys,
                       session().comparedNames())
                   .with(session().printableForFindings().inputs())
                   .listing(whole.getKey().request().listedFindings());
@@ -133,10 +138,14 @@ final class SessionExportCommand extends SessionCommand {
             json.renderIncident(
                 result,
                 SessionJson.of(
-                    List.of(), record.seen().size() + record.notKept(), record.marks(), notes),
+                    List.of(),
+                    keys,
+                    record.seen().size() + record.notKept(),
+                    record.marks(),
+                    notes),
                 out);
           } else {
-            json.render(result, seen(notes, hasValues), out);
+            json.render(result, seen(notes, keys), out);
           }
         }
       });
@@ -160,10 +169,12 @@ final class SessionExportCommand extends SessionCommand {
             "--show-keys", session().settings().showsKeys() ? List.of("--show-keys") : List.of());
   }
 
-  private SessionJson seen(List<SessionJson.Note> notes, boolean hasValues) {
+  private SessionJson seen(List<SessionJson.Note> notes, KeyDisclosure keys) {
     SessionRecord record = session().record();
     return SessionJson.of(
-        new ExhibitReader(session().view(), Map.of(), hasValues, unread).readAll(record.seen()),
+        new ExhibitReader(session().view(), Map.of(), keys.showsBytes(), unread)
+            .readAll(record.seen()),
+        keys,
         record.notKept(),
         record.marks(),
         notes);

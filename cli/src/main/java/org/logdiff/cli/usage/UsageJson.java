@@ -173,7 +173,7 @@ public record UsageJson(
       boolean isShown = keys.shows(weight.name());
       return new WeightJson(
           weight.owner().map(Names::hyphenated).orElse("key"),
-          keys.digest(weight.name()),
+          keys.digestOrNull(weight.name()),
           isShown ? text.orElse(null) : null,
           isShown && text.isEmpty()
               ? Base64.getEncoder().encodeToString(weight.name().toArray())

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
@@ -96,6 +97,9 @@ final class Differences {
           "/plan/partitions/partition",
           "/plan/partitions/states");
 
+  /** A new comparison for another build's report has these, whether that report does or not. */
+  private static final Pattern HASH = Pattern.compile(".*/(hash|sha256|crc|keysDigest)");
+
   /** By an array's path, the field that identifies each element. */
   private static final Map<String, String> IDENTIFIERS =
       Map.of(
@@ -149,6 +153,9 @@ final class Differences {
     JsonNode value = then.node();
     // The plan of an incident document is a list of actions, which builds need not agree on.
     if (!counts(path) || (!isOfThisBuild && path.equals("/plan") && value.isArray())) {
+      return;
+    }
+    if (!isOfThisBuild && value.isNull() && HASH.matcher(path).matches()) {
       return;
     }
     if (value.isObject() && now.isObject()) {

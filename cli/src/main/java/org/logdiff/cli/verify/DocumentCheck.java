@@ -93,6 +93,12 @@ final class DocumentCheck {
     if (baseOffset.isNumber() && !baseOffset.equals(exhibit.node().path("offset"))) {
       problem(exhibit.member("offset"), "it is not the base offset of the batch");
     }
+    JsonNode batchLength = exhibit.node().path("header").path("batchLength");
+    if (batchLength.isNumber()
+        && batchLength.longValue() + RecordBatchHeader.LOG_OVERHEAD_BYTES
+            != exhibit.node().path("length").longValue()) {
+      problem(exhibit.member("length"), "it is not the length of the batch");
+    }
   }
 
   private void finding(DocumentNode finding) {

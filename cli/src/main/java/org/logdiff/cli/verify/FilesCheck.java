@@ -97,13 +97,12 @@ final class FilesCheck {
         .forEach(exhibit -> exhibit(exhibit, allNodeIds));
   }
 
+  /** Without a hash, only the range and the header can be checked. */
   private void exhibit(DocumentNode exhibit, Map<String, Integer> nodeIds) {
-    if (!exhibit.text("sha256").isEmpty()) {
-      Optional<Integer> nodeId = Optional.ofNullable(nodeIds.get(exhibit.text("replica")));
-      long position = exhibit.node().path("position").longValue();
-      long length = exhibit.node().path("length").longValue();
-      exhibits += check(exhibit, exhibit.text("file"), nodeId, position, length, false) ? 1 : 0;
-    }
+    Optional<Integer> nodeId = Optional.ofNullable(nodeIds.get(exhibit.text("replica")));
+    long position = exhibit.node().path("position").longValue();
+    long length = exhibit.node().path("length").longValue();
+    exhibits += check(exhibit, exhibit.text("file"), nodeId, position, length, false) ? 1 : 0;
   }
 
   /** Whether one of the places where the file can be has what the document says. */
@@ -121,7 +120,12 @@ final class FilesCheck {
             isWhole
                 ? open.sizeBytes() == length
                 : position >= 0 && length >= 0 && open.sizeBytes() - position >= length;
-        if (isLongEnough
+        if (isLongEnough && place.text("sha256").isEmpty()) {
+          // Only the header tells this file from that of another broker.
+          if (differingInHeader(place, open, position).isEmpty()) {
+            return true;
+          }
+        } else if (isLongEnough
             && sealed(digest.of(open, position, length)).equals(place.text("sha256"))) {
           return hasHeader(place, open, position);
         }
@@ -154,22 +158,26 @@ final class FilesCheck {
   /** Whether the batch has the header that an exhibit states, if the exhibit states one. */
   private boolean hasHeader(DocumentNode exhibit, ReadOnlyFile file, long position)
       throws IOException {
-    if (!exhibit.node().hasNonNull("header")) {
-      return true;
-    }
-    byte[] bytes = new byte[RecordBatchHeader.SIZE_BYTES];
-    file.read(bytes, 0, bytes.length, position);
-    if (bytes[RecordBatchHeader.MAGIC_POSITION] < 2) {
-      return true; // the header of a legacy message is derived, and is not in the file as such
-    }
-    List<String> differing =
-        HeaderClaims.differing(RecordBatchHeader.read(bytes, 0), exhibit.node().path("header"));
+    List<String> differing = differingInHeader(exhibit, file, position);
     for (String field : differing) {
       problems.add(
           new Problem(
               exhibit.pointer() + "/header/" + field, "the batch in the file has another value"));
     }
     return differing.isEmpty();
+  }
+
+  private static List<String> differingInHeader(
+      DocumentNode exhibit, ReadOnlyFile file, long position) throws IOException {
+    if (!exhibit.node().hasNonNull("header")) {
+      return List.of();
+    }
+    byte[] bytes = new byte[RecordBatchHeader.SIZE_BYTES];
+    file.read(bytes, 0, bytes.length, position);
+    if (bytes[RecordBatchHeader.MAGIC_POSITION] < 2) {
+      return List.of(); // the header of a legacy message is derived, and is not in the file as such
+    }
+    return HeaderClaims.differing(RecordBatchHeader.read(bytes, 0), exhibit.node().path("header"));
   }
 
   /** A file of a partition is sought by its own and its directory's name, others by their name. */

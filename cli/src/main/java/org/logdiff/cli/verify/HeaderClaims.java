@@ -13,7 +13,7 @@ final class HeaderClaims {
 
   /** Names of the fields that differ. */
   static List<String> differing(RecordBatchHeader header, JsonNode said) {
-    JsonNode read = JsonTree.of(HeaderJson.of(header));
+    JsonNode read = JsonTree.of(HeaderJson.of(header, !said.path("crc").isNull()));
     List<String> differing = new ArrayList<>();
     read.fieldNames()
         .forEachRemaining(field -> {

@@ -1,6 +1,7 @@
 package org.logdiff.cli.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -8,17 +9,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.advice.plan.Result;
-import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.assess.EarlierFingerprints;
 import org.logdiff.analysis.evidence.brokerlog.BrokerLogs;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.Excerpt;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.compare.json.JsonRenderer;
@@ -29,6 +33,7 @@ import org.logdiff.cli.option.RedactOptions;
 import org.logdiff.cli.output.json.JsonTree;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.cli.output.redact.Redaction;
 
@@ -57,7 +62,8 @@ final class NewComparison implements Verifier.Comparer {
   }
 
   @Override
-  public JsonNode compare(JsonNode document, RecordedRequest request, List<List<Path>> brokers) {
+  public JsonNode compare(
+      JsonNode document, RecordedRequest request, List<List<Path>> brokers, boolean hasAllHashes) {
     BrokerNames names = BrokerNames.byNodeId(document.path("isRedacted").booleanValue());
     Optional<Salt> secret = salt.filter(any -> document.path("isRedacted").booleanValue());
     ReportRecipe recipe = request.recipe(brokers, config, logs, names);
@@ -88,8 +94,13 @@ final class NewComparison implements Verifier.Comparer {
         recipe.redacted(console.view(), recipe.finished(console.view(), compared, at), redaction);
     StringWriter json = new StringWriter();
     try {
+      KeyDisclosure keys = request.keys(secret);
       JsonRenderer renderer =
-          new JsonRenderer(tool, RunJson.since(at, null), request.keys(secret), names)
+          new JsonRenderer(
+                  tool,
+                  RunJson.since(at, null),
+                  hasAllHashes ? keys.showingBytes(true) : keys,
+                  names)
               .with(console.printable().inputs().withOptions(request.repeatedOptions()))
               .listing(recipe.request().listedFindings());
       Result<ComparisonReport> chosen = Excerpt.of(shown, request.findings());
@@ -98,9 +109,35 @@ final class NewComparison implements Verifier.Comparer {
       } else {
         renderer.render(chosen, json);
       }
-      return JsonTree.read(json.toString().getBytes(StandardCharsets.UTF_8));
+      JsonNode today = JsonTree.read(json.toString().getBytes(StandardCharsets.UTF_8));
+      if (hasAllHashes) {
+        useEarlierFingerprints(today, chosen.report(), document);
+      }
+      return today;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Gives each finding of the new report its earlier fingerprint, if the document has that. */
+  private static void useEarlierFingerprints(
+      JsonNode today, ComparisonReport report, JsonNode document) {
+    Set<String> stated = new HashSet<>(document.findValuesAsText("fingerprint"));
+    Map<String, String> earlierByPresent = new HashMap<>();
+    for (PartitionReport partition : report.partitions()) {
+      EarlierFingerprints.forEach(
+          partition.findings(),
+          (earlier, present) -> {
+            if (stated.contains(earlier)) {
+              earlierByPresent.put(present, earlier);
+            }
+          });
+    }
+    for (JsonNode owner : today.findParents("fingerprint")) {
+      String earlier = earlierByPresent.get(owner.path("fingerprint").asText());
+      if (earlier != null) {
+        ((ObjectNode) owner).put("fingerprint", earlier);
+      }
     }
   }
 
@@ -113,7 +150,7 @@ final class NewComparison implements Verifier.Comparer {
       List<String> others =
           today.partitions().stream()
               .filter(each -> each.partition().equals(partition.text("partition")))
-              .flatMap(each -> FurtherKeys.fingerprints(each.findings()).stream())
+              .flatMap(each -> EarlierFingerprints.of(each.findings()).stream())
               .filter(fingerprint -> !listed.contains(fingerprint))
               .toList();
       if (others.size() == partition.node().path("findingsKnown").longValue()) {

@@ -32,7 +32,11 @@ final class Verifier {
 
   /** Writes the report that this build gives for a recorded request. */
   interface Comparer {
-    JsonNode compare(JsonNode document, RecordedRequest request, List<List<Path>> brokers);
+    /**
+     * @param hasAllHashes whether it has the hashes that earlier releases wrote by default
+     */
+    JsonNode compare(
+        JsonNode document, RecordedRequest request, List<List<Path>> brokers, boolean hasAllHashes);
   }
 
   private final EvidenceView view;
@@ -116,7 +120,7 @@ final class Verifier {
     if (brokers.isEmpty()) {
       return;
     }
-    JsonNode today = comparer.compare(document, request, brokers.get());
+    JsonNode today = comparer.compare(document, request, brokers.get(), !isOfThisBuild);
     Set<String> found = new HashSet<>(fingerprints(today));
     reproduced = (int) fingerprints(document).stream().filter(found::contains).count();
     JsonNode claimed =
@@ -221,9 +225,21 @@ final class Verifier {
     if (!document.at("/session/notes").isEmpty() || !document.at("/session/marks").isEmpty()) {
       notes.add("The notes and marks are the author's own, and cannot be verified.");
     }
+    if (citesBytesWithoutHash()) {
+      notes.add(
+          "The report has no hashes of the records that it cites, so other keys and values of the"
+              + " same sizes would pass too. A report with --redact or --manifest has hashes.");
+    }
     if (document.has("state")) {
       notes.add("The field state comes from earlier runs, and cannot be verified.");
     }
+  }
+
+  private boolean citesBytesWithoutHash() {
+    return digests() == 0
+        && document.findValues("exhibits").stream()
+            .flatMap(JsonNode::valueStream)
+            .anyMatch(exhibit -> exhibit.path("sha256").isNull());
   }
 
   private static Set<JsonNode> timesOf(JsonNode report) {

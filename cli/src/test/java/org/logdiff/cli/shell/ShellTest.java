@@ -139,7 +139,7 @@ class ShellTest {
   @Test
   void aChangedExportDoesNotHold() throws IOException {
     Path file = folder.resolve("evidence.json");
-    Sessions.run(SAMPLE, "cd kafka2/foo-0; goto 4; export " + file);
+    Sessions.run(SAMPLE, "set values; cd kafka2/foo-0; goto 4; export " + file);
     String text = Files.readString(file);
     int seen = text.indexOf("\"seen\"", text.indexOf("\"session\""));
     int digest = text.indexOf("\"sha256\" : \"", seen) + "\"sha256\" : \"".length();

@@ -128,13 +128,13 @@ class EveryFieldTest {
         new NewComparison(
             new TestConsole().console, TOOL, Optional.empty(), Optional.empty(), Optional.empty());
     Map<List<JsonNode>, JsonNode> reports = new HashMap<>();
-    return (document, request, brokers) ->
+    return (document, request, brokers, hasAllHashes) ->
         reports.computeIfAbsent(
             List.of(
                 document.path("request"),
                 document.path("isRedacted"),
                 BooleanNode.valueOf(document.has("session"))),
-            any -> real.compare(document, request, brokers));
+            any -> real.compare(document, request, brokers, hasAllHashes));
   }
 
   private static Outcome outcome(

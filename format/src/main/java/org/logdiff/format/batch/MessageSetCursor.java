@@ -183,7 +183,7 @@ final class MessageSetCursor {
       crc32.update(
           bytes, from + LegacyMessage.MAGIC_POSITION, to - from - LegacyMessage.MAGIC_POSITION);
       if (crc32.getValue() != LegacyMessage.crc(bytes, from)) {
-        return "crc " + LegacyMessage.crc(bytes, from) + ", computed " + crc32.getValue();
+        return "a crc that does not match";
       }
       if (LegacyMessage.compressionId(bytes, from) != Compression.NONE.id()) {
         return "a compressed message inside a compressed message";

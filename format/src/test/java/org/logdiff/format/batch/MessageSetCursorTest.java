@@ -268,7 +268,7 @@ class MessageSetCursorTest {
     byte[] set = RawMessage.plain(0, 1, "a", "1");
     set[set.length - 1] ^= 1;
     byte[] message = RawMessage.wrapper(5, 1, Compression.GZIP, set);
-    assertTrue(read(message).trouble().matches("message 0 of the set: crc \\d+, computed \\d+"));
+    assertEquals("message 0 of the set: a crc that does not match", read(message).trouble());
     assertEquals(Optional.empty(), readByKafka(message));
   }
 

@@ -43,8 +43,7 @@ record Clearance(
   /** Those that stay beside the new findings. */
   List<StoredFindings> remaining() {
     return stored.stream()
-        .filter(
-            old -> found.stream().noneMatch(each -> each.fingerprint().equals(old.fingerprint())))
+        .filter(old -> found.stream().noneMatch(each -> each.areSameAs(old)))
         .flatMap(old -> after(old).stream())
         .toList();
   }

@@ -242,7 +242,7 @@ public final class StateSchedule implements FetchSchedule {
     Set<String> all = new HashSet<>(request.known());
     shared.state().partitions.values().stream()
         .flatMap(each -> each.verdict().findings().stream())
-        .filter(each -> !each.aliases().isEmpty())
+        .filter(StoredAliases::areOfMarkers)
         .forEach(each -> all.addAll(StoredAliases.lastingOfMuted(each, request.known())));
     return all;
   }

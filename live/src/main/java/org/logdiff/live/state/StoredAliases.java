@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
+import org.logdiff.analysis.diagnosis.assess.EarlierFingerprints;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
@@ -19,7 +20,7 @@ import org.logdiff.live.state.StoredVerdict.StoredFindings;
  * The aliases that are stored with a group of lost markers, so that {@code --known} also matches
  * them in a run that does not compare the partition. An alias is one fingerprint, or several that
  * count only together, as after a merge of groups. Each comparison hands the aliases on to the new
- * groups.
+ * groups. A group of keys has its {@link EarlierFingerprints} as aliases.
  */
 final class StoredAliases {
   private static final String AND = "+";
@@ -72,6 +73,32 @@ final class StoredAliases {
    * @param stored the form in which the group is stored
    */
   StoredFindings addedTo(StoredFindings stored, FindingGroup group) {
+    return withEarlierFingerprints(withAliasesOfMarkers(stored, group), group);
+  }
+
+  private static StoredFindings withEarlierFingerprints(StoredFindings stored, FindingGroup group) {
+    if (!EarlierFingerprints.existFor(group)) {
+      return stored;
+    }
+    Map<String, List<String>> aliases = new TreeMap<>(stored.aliases());
+    if (stored.members().isEmpty()) {
+      aliases.put(EarlierFingerprints.of(group), List.of(stored.fingerprint()));
+    } else {
+      EarlierFingerprints.forEach(
+          group.findings(), (earlier, present) -> aliases.put(earlier, List.of(present)));
+    }
+    return stored.withAliases(aliases);
+  }
+
+  /**
+   * A group of keys has only earlier fingerprints, and is muted only while its keys are the same.
+   */
+  static boolean areOfMarkers(StoredFindings stored) {
+    return stored.aliases().containsKey(stored.fingerprint())
+        || (stored.lack().isMarker() && !stored.aliases().isEmpty());
+  }
+
+  private StoredFindings withAliasesOfMarkers(StoredFindings stored, FindingGroup group) {
     Aliases markers = byReplica.get(group.first().replica());
     if (markers == null || group.first().detail().aliases().isEmpty()) {
       return stored;

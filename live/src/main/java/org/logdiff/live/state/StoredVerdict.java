@@ -200,6 +200,13 @@ public record StoredVerdict(
               .isPresent();
     }
 
+    /** Whether they are the findings that were stored before, perhaps by an earlier release. */
+    boolean areSameAs(StoredFindings old) {
+      return fingerprint.equals(old.fingerprint)
+          || (!StoredAliases.areOfMarkers(this)
+              && List.of(fingerprint).equals(aliases.get(old.fingerprint)));
+    }
+
     /** Whether another group stands for these findings already. */
     boolean isAmong(StoredFindings other) {
       return fingerprint.equals(other.fingerprint)
@@ -343,7 +350,7 @@ public record StoredVerdict(
       }
     }
     return findings.stream()
-        .filter(old -> found.symptoms().isEmpty() && old.fingerprint().equals(found.fingerprint()))
+        .filter(old -> found.symptoms().isEmpty() && found.areSameAs(old))
         .findFirst()
         .map(old -> found.with(old.symptoms(), Doubt.NONE))
         .orElse(found);

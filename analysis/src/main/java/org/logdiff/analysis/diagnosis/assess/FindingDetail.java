@@ -13,6 +13,7 @@ import org.logdiff.format.TopicPartition;
  * @param hazard what the same file does to a start; null for nothing
  * @param aliases the fingerprints that the same fault gets from other evidence; see {@code
  *     Fingerprint.aliases}
+ * @param earlierFingerprint null unless it has one of the {@link EarlierFingerprints}
  * @param commits the offsets that a group has lost
  * @param timeout null unless a timeout is known whose abort will discard open records
  * @param further the findings that this one is the example of
@@ -33,6 +34,7 @@ public record FindingDetail(
     List<Citation> citations,
     LossDetail loss,
     List<String> aliases,
+    String earlierFingerprint,
     List<LostCommit> commits,
     List<ShortIsr> shortIsrs,
     Timeout timeout,
@@ -54,6 +56,7 @@ public record FindingDetail(
           List.of(),
           LossDetail.NONE,
           List.of(),
+          null,
           List.of(),
           List.of(),
           null,
@@ -241,6 +244,7 @@ public record FindingDetail(
     public List<Citation> citations = FindingDetail.this.citations;
     public LossDetail loss = FindingDetail.this.loss;
     public List<String> aliases = FindingDetail.this.aliases;
+    public String earlierFingerprint = FindingDetail.this.earlierFingerprint;
     public List<LostCommit> commits = FindingDetail.this.commits;
     public List<ShortIsr> shortIsrs = FindingDetail.this.shortIsrs;
     public Timeout timeout = FindingDetail.this.timeout;
@@ -265,6 +269,7 @@ public record FindingDetail(
           citations,
           loss,
           aliases,
+          earlierFingerprint,
           commits,
           shortIsrs,
           timeout,

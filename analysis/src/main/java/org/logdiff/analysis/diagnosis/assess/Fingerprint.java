@@ -33,11 +33,32 @@ public final class Fingerprint {
   /**
    * @param topicId null if unknown
    * @param node whose fault it is, by {@link #node}
-   * @param key null if the fault is about none
+   * @param key null, except for one of the {@link EarlierFingerprints}
    * @param offset what the fault is about
    */
   public static String of(
       FindingKind kind, String partition, String topicId, String node, KeyHash key, long offset) {
+    String subject = key == null ? "-" : Long.toHexString(key.high()) + Long.toHexString(key.low());
+    return hashed(kind, partition, topicId, node, subject, offset);
+  }
+
+  /**
+   * Of a fault that is about one key. Nothing of the key goes into it, or anybody could test a
+   * guess. The offset of its value is enough, because replicas are compared only as far as they
+   * have the same key at each offset.
+   */
+  public static String ofKey(
+      FindingKind kind, String partition, String topicId, String node, long valueOffset) {
+    return hashed(kind, partition, topicId, node, "key", valueOffset);
+  }
+
+  private static String hashed(
+      FindingKind kind,
+      String partition,
+      String topicId,
+      String node,
+      String subject,
+      long offset) {
     String text =
         String.join(
             "|",
@@ -45,7 +66,7 @@ public final class Fingerprint {
             partition,
             String.valueOf(topicId),
             node,
-            key == null ? "-" : Long.toHexString(key.high()) + Long.toHexString(key.low()),
+            subject,
             Long.toString(offset));
     return HexFormat.of()
         .formatHex(digest("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)), 0, BYTES);

@@ -39,9 +39,20 @@ public final class FurtherKeys {
    * @param key null for a marker
    * @param valueOffset of the value that is wrongly there or wrongly gone, or of a transaction's
    *     first record
+   * @param earlierFingerprint see {@link EarlierFingerprints}
    * @param stored null unless the whole finding was stored, as that of a marker always is
    */
-  public record Member(Bytes key, long valueOffset, Supplier<String> fingerprint, Stored stored) {}
+  public record Member(
+      Bytes key,
+      long valueOffset,
+      Supplier<String> fingerprint,
+      Supplier<String> earlierFingerprint,
+      Stored stored) {
+    /** One whose fingerprint has never been another. */
+    public Member(Bytes key, long valueOffset, Supplier<String> fingerprint, Stored stored) {
+      this(key, valueOffset, fingerprint, fingerprint, stored);
+    }
+  }
 
   /**
    * @param offset as {@link Finding#offset}, by which findings are sorted
@@ -184,6 +195,7 @@ public final class FurtherKeys {
                         member.key,
                         member.valueOffset,
                         () -> ofFingerprint.apply(member.fingerprint.get()),
+                        () -> ofFingerprint.apply(member.earlierFingerprint.get()),
                         member.stored == null
                             ? null
                             : new Stored(

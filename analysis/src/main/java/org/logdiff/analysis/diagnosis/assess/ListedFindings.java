@@ -214,6 +214,7 @@ public final class ListedFindings {
         finding.key() == null ? null : finding.key().bytes(),
         valueOffset(finding),
         finding::fingerprint,
+        () -> EarlierFingerprints.of(finding),
         new FurtherKeys.Stored(
             finding.offset(), () -> finding.withDetail(finding.detail().with(FurtherKeys.NONE))));
   }

@@ -90,18 +90,9 @@ abstract class DamageCheck implements ReplicaCheck {
                     + ", position "
                     + damage.position()
                     + ": "
-                    + damage.field()
-                    + " stored "
-                    + damage.stored()
-                    + ", expected "
-                    + damage.expected()
+                    + damage.contrast()
                     + (spans > 1 ? "; likewise for " + spans + " batches" : ""))
-            .exhibit(
-                first.file(),
-                damage.position(),
-                length,
-                null,
-                damage.field() + " stored " + damage.stored()));
+            .exhibit(first.file(), damage.position(), length, null, damage.fieldAsStored()));
     first = null;
     latest = null;
     spans = 0;

@@ -45,15 +45,22 @@ final class ExhibitItem {
     html.element("code", exhibit.file().toString()).end();
     ExhibitContent content = exhibit.content();
     if (content != null) {
-      html.begin("p", "class", "place").text("hash of these bytes: ");
-      html.element("code", content.sha256()).end();
+      boolean showsHash = keys.showsHashOf(exhibit);
+      if (showsHash) {
+        html.begin("p", "class", "place").text("hash of these bytes: ");
+        html.element("code", content.sha256()).end();
+      }
       if (content.header().isPresent()) {
-        header(content.header().get());
+        header(content.header().get(), showsHash);
       }
       if (content.bytes().isPresent()) { // they are read only with --show-values
         record(exhibit);
       }
-      bytes(content, exhibit.position());
+      if (showsHash) {
+        bytes(content, exhibit.position());
+      } else if (content.header().isPresent()) {
+        note("--show-values adds the records, their checksum and their hash.");
+      }
     }
     Optional<String> command = DumpCommand.of(exhibit.file());
     if (command.isPresent()) {
@@ -94,13 +101,15 @@ final class ExhibitItem {
     html.begin("div").element("dt", name).element("dd", value).end();
   }
 
-  private void header(RecordBatchHeader header) throws IOException {
+  private void header(RecordBatchHeader header, boolean showsCrc) throws IOException {
     Map<String, String> fields = new LinkedHashMap<>();
     fields.put("baseOffset", Long.toString(header.baseOffset()));
     fields.put("batchLength", Integer.toString(header.batchLength()));
     fields.put("partitionLeaderEpoch", Integer.toString(header.partitionLeaderEpoch()));
     fields.put("magic", Integer.toString(header.magic()));
-    fields.put("crc", "0x%08x".formatted(header.crc()));
+    if (showsCrc) {
+      fields.put("crc", "0x%08x".formatted(header.crc()));
+    }
     fields.put("attributes", "0x%04x".formatted(header.attributes() & 0xffff));
     fields.put("lastOffsetDelta", Integer.toString(header.lastOffsetDelta()));
     fields.put("baseTimestamp", Times.of(header.baseTimestamp()));
@@ -116,7 +125,7 @@ final class ExhibitItem {
     html.end();
   }
 
-  /** All of them if they were read; else, of a batch, its header, which holds no keys or values. */
+  /** All of them if they were read; else, of a control batch, its header. */
   private void bytes(ExhibitContent content, long position) throws IOException {
     if (content.bytes().isPresent()) {
       Bytes bytes = content.bytes().get();

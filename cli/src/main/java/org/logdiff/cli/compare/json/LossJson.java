@@ -92,7 +92,7 @@ record LossJson(
               .map(step -> step.statement() + " [" + Names.of(step.confidence()) + "]")
               .toList(),
           finding.assumptions(),
-          finding.exhibits().stream().map(PlaceJson::of).toList());
+          finding.exhibits().stream().map(each -> PlaceJson.of(each, keys)).toList());
     }
   }
 
@@ -103,14 +103,16 @@ record LossJson(
       long length,
       String shows,
       String sha256) {
-    static PlaceJson of(Exhibit exhibit) {
+    static PlaceJson of(Exhibit exhibit, KeyDisclosure keys) {
       return new PlaceJson(
           exhibit.replica(),
           exhibit.file(),
           exhibit.position(),
           exhibit.length(),
           exhibit.shows(),
-          exhibit.content() == null ? null : exhibit.content().sha256());
+          exhibit.content() == null || !keys.showsHashOf(exhibit)
+              ? null
+              : exhibit.content().sha256());
     }
   }
 
@@ -197,9 +199,7 @@ record LossJson(
             .distinct()
             .toList(),
         keys.map(LossDetail.Keys::count).orElse(null),
-        keys.map(LossDetail.Keys::digest)
-            .map(digest -> disclosure.salt().map(salt -> salt.digest(digest)).orElse(digest))
-            .orElse(null),
+        keys.map(LossDetail.Keys::digest).map(disclosure::digestOfKeysOrNull).orElse(null),
         groups(findings, report.background().readers()),
         findings.stream().limit(examples).map(each -> ExampleJson.of(each, disclosure)).toList());
   }

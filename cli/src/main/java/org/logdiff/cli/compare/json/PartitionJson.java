@@ -124,7 +124,9 @@ record PartitionJson(
         report.findingsKnown(),
         report.background().readers() == null
             ? null
-            : report.background().readers().stream().map(ReaderJson::of).toList(),
+            : report.background().readers().stream()
+                .map(each -> ReaderJson.of(each, keys))
+                .toList(),
         RemedyJson.of(result, inputs::stating),
         PremisesJson.of(report.background().premises()),
         report.notExamined().stream().map(NotExaminedJson::of).toList(),

@@ -6,6 +6,7 @@ import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.ExhibitJson;
 import org.logdiff.cli.output.json.Names;
+import org.logdiff.cli.output.key.KeyDisclosure;
 
 /** Where a group stands to some findings. */
 record ReaderJson(
@@ -19,7 +20,7 @@ record ReaderJson(
     Long lagToHighWatermark,
     String statement,
     List<ExhibitJson> exhibits) {
-  static ReaderJson of(GroupStanding reader) {
+  static ReaderJson of(GroupStanding reader, KeyDisclosure keys) {
     GroupStanding.Lag lag = reader.lag();
     return new ReaderJson(
         reader.group(),
@@ -31,6 +32,6 @@ record ReaderJson(
         lag == null ? null : lag.toLastStableOffset(),
         lag == null ? null : lag.toHighWatermark(),
         reader.statement(),
-        reader.exhibits().stream().map(ExhibitJson::of).toList());
+        reader.exhibits().stream().map(each -> ExhibitJson.of(each, keys)).toList());
   }
 }

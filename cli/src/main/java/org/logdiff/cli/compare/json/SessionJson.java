@@ -7,6 +7,7 @@ import java.util.Map;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.cli.output.json.ExhibitJson;
+import org.logdiff.cli.output.key.KeyDisclosure;
 
 /**
  * What somebody has seen and noted in a shell.
@@ -45,9 +46,13 @@ public record SessionJson(
    * @param marks places by name
    */
   public static SessionJson of(
-      List<Exhibit> seen, long notListed, Map<String, String> marks, List<Note> notes) {
+      List<Exhibit> seen,
+      KeyDisclosure keys,
+      long notListed,
+      Map<String, String> marks,
+      List<Note> notes) {
     return new SessionJson(
-        seen.stream().map(ExhibitJson::of).toList(),
+        seen.stream().map(each -> ExhibitJson.of(each, keys)).toList(),
         notListed,
         marks.entrySet().stream().map(mark -> new Mark(mark.getKey(), mark.getValue())).toList(),
         List.copyOf(notes));

@@ -17,7 +17,7 @@ public final class LossSheet {
     List<Fact> facts = new ArrayList<>();
     facts.add(new Fact("Missing", words.missing()));
     facts.add(new Fact("Effect", words.effect()));
-    words.hiddenKeys().ifPresent(hashes -> facts.add(new Fact("Keys", hashes)));
+    words.revealedKeys().ifPresent(names -> facts.add(new Fact("Keys", names)));
     facts.add(new Fact("Status", words.present()));
     OutageTimes.of(loss.all().toList())
         .map(times -> new Fact("Out of the ISR", times))

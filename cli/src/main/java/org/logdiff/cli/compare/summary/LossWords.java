@@ -111,9 +111,9 @@ public final class LossWords {
         && BrokerId.of(loss.replica()) instanceof BrokerId.Directory;
   }
 
-  /** The hashes of a marker's keys, if {@link #effect} only counts them. */
-  Optional<String> hiddenKeys() {
-    return loss.kind().isMarker() && hidesKeys()
+  /** Those of a marker's keys that {@code --reveal} shows, if {@link #effect} only counts them. */
+  Optional<String> revealedKeys() {
+    return loss.kind().isMarker() && hidesKeys() && !examples().isEmpty()
         ? Optional.of(Words.and(keyList()))
         : Optional.empty();
   }
@@ -201,7 +201,10 @@ public final class LossWords {
   /** The deleted key, or the producer of the transaction. */
   private String owner() {
     if (!loss.kind().isMarker()) {
-      return isOne() && keys != null && !examples().isEmpty() ? " of key " + examples().get(0) : "";
+      if (!isOne() || keys == null || lostKeys.examples().isEmpty()) {
+        return "";
+      }
+      return hidesKeys() ? " of a key" : " of key " + examples().get(0);
     }
     List<Long> producers = loss.producerIds();
     return transactionalId
@@ -341,7 +344,7 @@ public final class LossWords {
         + range(at);
   }
 
-  /** A list of hashes tells a reader nothing, so hidden keys are only counted. */
+  /** Hidden keys are only counted. */
   private String keysInShort() {
     return hidesKeys()
         ? atLeast(lostKeys.isCountExact()) + Figures.count(lostKeys.count(), "key")
@@ -378,10 +381,7 @@ public final class LossWords {
   }
 
   private List<String> examples() {
-    KeyLine line = amongExamples();
-    return lostKeys.examples().stream()
-        .map(key -> line.inShort(loss.partition(), key, exhibits()))
-        .toList();
+    return amongExamples().inShort(loss.partition(), lostKeys.examples(), exhibits());
   }
 
   private List<Exhibit> exhibits() {

@@ -153,7 +153,7 @@ final class PartitionText {
       }
     }
     if (all.stream().anyMatch(impact -> keys.hidesNames(impact.statement()))) {
-      page.paragraph(4, "--show-keys shows names instead of hashes.");
+      page.paragraph(4, "--show-keys shows the hidden names.");
     }
     page.blank();
   }

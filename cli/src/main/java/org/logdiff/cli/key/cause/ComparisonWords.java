@@ -287,12 +287,9 @@ public final class ComparisonWords {
     }
   }
 
-  /** A hidden key is given by its hash, but {@code clean} does not take the hash of --redact. */
+  /** The user knows a key that is not shown, and fills it in. */
   private static String argument(Bytes key, KeyDisclosure keys) {
-    if (keys.salt().isPresent()) {
-      return "KEY";
-    }
-    return keys.shows(key) ? PosixShell.word(KeyArgument.of(key)) : keys.lineDigest(key);
+    return keys.salt().isEmpty() && keys.shows(key) ? PosixShell.word(KeyArgument.of(key)) : "KEY";
   }
 
   /** The sentence of an example has the offsets of another key. */

@@ -124,16 +124,16 @@ public record CleanerGrid(
     if (examples.isEmpty()) {
       return "";
     }
-    List<String> names = new ArrayList<>();
     KeyLine line = keys.among(partition, examples, List.of());
-    examples.forEach(key -> names.add(line.inShort(partition, key, List.of())));
-    if (ofTransaction != null && ofTransaction.count() > examples.size()) {
+    List<String> names = new ArrayList<>(line.inShort(partition, examples, List.of()));
+    long count = ofTransaction == null ? 1 : ofTransaction.count();
+    String label = count == 1 ? "Key: " : "Keys: ";
+    if (names.isEmpty()) {
+      return label + "hidden" + keys.howToShow("keys") + ".";
+    } else if (count > names.size()) {
       names.add("others");
     }
-    boolean isAllHidden = examples.stream().allMatch(key -> keys.hides(key.bytes()));
-    return (names.size() == 1 ? "Key: " : "Keys: ")
-        + Words.and(names)
-        + (isAllHidden ? keys.howToShow("keys") + "." : ".");
+    return label + Words.and(names) + ".";
   }
 
   private static List<String> labelled(String label, Stream<String> cells) {

@@ -7,11 +7,12 @@ import java.util.Optional;
 import org.logdiff.analysis.diagnosis.transaction.RecentAnswers;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
+import org.logdiff.cli.output.key.KeyDisclosure;
 
 /**
  * A place in the evidence.
  *
- * @param sha256 of the bytes there; null if they could not be read
+ * @param sha256 of the bytes there; null if they could not be read, or are private
  * @param header of the batch there; null if it is none, or damaged
  * @param bytes base64, if values are shown; else left out
  */
@@ -30,7 +31,8 @@ public record ExhibitJson(
   private static final RecentAnswers<Path, Optional<String>> DUMP_COMMANDS =
       new RecentAnswers<>(DumpCommand::of);
 
-  public static ExhibitJson of(Exhibit exhibit) {
+  public static ExhibitJson of(Exhibit exhibit, KeyDisclosure keys) {
+    boolean showsHash = keys.showsHashOf(exhibit);
     Optional<ExhibitContent> content = Optional.ofNullable(exhibit.content());
     return new ExhibitJson(
         exhibit.replica(),
@@ -39,8 +41,11 @@ public record ExhibitJson(
         exhibit.length(),
         exhibit.offset(),
         exhibit.shows(),
-        content.map(ExhibitContent::sha256).orElse(null),
-        content.flatMap(ExhibitContent::header).map(HeaderJson::of).orElse(null),
+        content.filter(any -> showsHash).map(ExhibitContent::sha256).orElse(null),
+        content
+            .flatMap(ExhibitContent::header)
+            .map(each -> HeaderJson.of(each, showsHash))
+            .orElse(null),
         content
             .flatMap(ExhibitContent::bytes)
             .map(bytes -> Base64.getEncoder().encodeToString(bytes.toArray()))

@@ -65,7 +65,7 @@ public record FindingJson(
         finding.readings().stream().map(ReadingJson::of).toList(),
         finding.effects().stream().map(EffectJson::of).toList(),
         remedy,
-        finding.exhibits().stream().map(ExhibitJson::of).toList(),
+        finding.exhibits().stream().map(each -> ExhibitJson.of(each, keys)).toList(),
         finding.detail().citations().stream()
             .map(each -> new LogLineJson(each.file(), each.line(), each.shows()))
             .toList(),

@@ -12,7 +12,7 @@ import org.logdiff.cli.output.key.WellFormedText;
  * A key.
  *
  * @param size bytes
- * @param hash of the bytes
+ * @param hash of the bytes; null if the key is hidden
  * @param text the key, if shown and well-formed UTF-8; else left out
  * @param base64 the key, if shown and not well-formed UTF-8; else left out
  * @param decoded what a key of a coordinator's topic stands for; else left out
@@ -31,7 +31,7 @@ public record KeyJson(
     Optional<String> text = WellFormedText.of(key.bytes());
     return new KeyJson(
         key.bytes().length(),
-        disclosure.digest(key.bytes()),
+        disclosure.digestOrNull(key.bytes()),
         shown ? text.orElse(null) : null,
         shown && text.isEmpty() ? Base64.getEncoder().encodeToString(key.bytes().toArray()) : null,
         key.decoded() == null ? null : disclosure.decoded(key, UnaryOperator.identity()));

@@ -7,8 +7,8 @@ import java.util.HexFormat;
 import org.logdiff.format.Bytes;
 
 /**
- * What stands for a key that is not shown: anyone who has the key can compute it, by any tool. It
- * does not protect a key that can be guessed.
+ * What stands for a key in {@code inspect} and in what a user types. Anyone who has the key can
+ * compute it, so it does not protect a key that can be guessed.
  */
 public final class KeyDigest {
   /** What a digest begins with. */

@@ -3,23 +3,35 @@ package org.logdiff.cli.output.key;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.diagnosis.compare.impact.Impacts;
+import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.analysis.report.ExhibitContent;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.privacy.Shown;
 
 /**
- * How much of a key is told: the key itself, or only a hash that stands for it.
+ * How much a report tells of keys and values. A plain hash lets a reader test a guess, so a report
+ * has one only of bytes that it shows anyway.
  *
  * @param showsAll whether all keys are shown
  * @param revealed the hash, or its beginning, of a key that is shown even so; empty for none
  * @param salt with which hashes are made; empty for hashes that anyone can make
+ * @param showsBytes whether the report has the bytes of the records that it cites
  * @param decoder makes the keys that are shown readable, in text for people
  */
 public record KeyDisclosure(
-    boolean showsAll, Optional<String> revealed, Optional<Salt> salt, RecordDecoder decoder) {
+    boolean showsAll,
+    Optional<String> revealed,
+    Optional<Salt> salt,
+    boolean showsBytes,
+    RecordDecoder decoder) {
+  /** Stands for a key or a name that is neither shown nor hashed with a secret. */
+  public static final String HIDDEN = "(hidden)";
+
   private static final String CUT = "...";
 
   /** Of a hash that was cut short; the text shows more. */
@@ -29,12 +41,16 @@ public record KeyDisclosure(
 
   /** One that shows keys as their bytes. */
   public KeyDisclosure(boolean showsAll, Optional<String> revealed, Optional<Salt> salt) {
-    this(showsAll, revealed, salt, RecordDecoder.NONE);
+    this(showsAll, revealed, salt, false, RecordDecoder.NONE);
+  }
+
+  public KeyDisclosure showingBytes(boolean isSo) {
+    return new KeyDisclosure(showsAll, revealed, salt, isSo, decoder);
   }
 
   /** A redacted report decodes nothing: the names of fields are private too. */
   public KeyDisclosure decodedBy(RecordDecoder given) {
-    return salt.isPresent() ? this : new KeyDisclosure(showsAll, revealed, salt, given);
+    return salt.isPresent() ? this : new KeyDisclosure(showsAll, revealed, salt, showsBytes, given);
   }
 
   /** All keys, or none. The hashes need a secret only if the command redacts. */
@@ -51,9 +67,37 @@ public record KeyDisclosure(
     return showsAll || reveals(key);
   }
 
+  /** Whether the text has nothing by which the key could be told from another. */
+  public boolean hides(Bytes key) {
+    return salt.isEmpty() && !shows(key);
+  }
+
+  /** For the JSON; null if it would give away a key that is hidden. */
+  public String digestOrNull(Bytes key) {
+    return showsBytes || !hides(key) ? digest(key) : null;
+  }
+
+  /** The same for a digest of many keys. */
+  public String digestOfKeysOrNull(String plain) {
+    return salt.map(secret -> secret.digest(plain)).orElse(showsBytes || showsAll ? plain : null);
+  }
+
   /**
-   * A name that was read from a key, or the beginning of its hash. Partitions are named all over a
-   * report, so only a redacted one hides them.
+   * Whether the hash and the checksum of an exhibit's bytes may be shown. An index and a control
+   * batch have nothing of an application's keys or values.
+   */
+  public boolean showsHashOf(Exhibit exhibit) {
+    Optional<ExhibitContent> content = Optional.ofNullable(exhibit.content());
+    return showsBytes
+        || salt.isPresent()
+        || content.flatMap(ExhibitContent::bytes).isPresent()
+        || exhibit.file().toString().endsWith("index")
+        || content.flatMap(ExhibitContent::header).filter(RecordBatchHeader::isControl).isPresent();
+  }
+
+  /**
+   * A name that was read from a key, or what stands for it. Partitions are named all over a report,
+   * so only a redacted one hides them.
    *
    * @param quoted makes of a name what is printed
    */
@@ -66,14 +110,20 @@ public record KeyDisclosure(
 
   /** The shortest beginning of a key's hash by which the key can be revealed. */
   public String shortDigest(Bytes key) {
-    String digest = digest(key);
-    return digest.substring(0, digest.indexOf(':') + 1 + LEAST_DIGITS);
+    return beginning(key, LEAST_DIGITS);
   }
 
   /** The beginning of a key's hash that is long enough to tell millions of keys apart. */
   public String lineDigest(Bytes key) {
+    return beginning(key, LINE_DIGITS);
+  }
+
+  private String beginning(Bytes key, int digits) {
+    if (hides(key)) {
+      return HIDDEN;
+    }
     String digest = digest(key);
-    return digest.substring(0, digest.indexOf(':') + 1 + LINE_DIGITS);
+    return digest.substring(0, digest.indexOf(':') + 1 + digits);
   }
 
   public boolean shows(NamedText.Name name) {
@@ -110,7 +160,7 @@ public record KeyDisclosure(
   }
 
   /** What stands for a key, with the name of the hash before it. */
-  public String digest(Bytes key) {
+  private String digest(Bytes key) {
     return salt.map(with -> Salt.PREFIX + with.digest(key.toArray()))
         .orElseGet(() -> KeyDigest.of(key));
   }

@@ -148,7 +148,7 @@ final class RedactedCopy {
       case "group" -> of(value, Shown::group);
       case "transactionalId" -> of(value, Shown::transactionalId);
       case "directories" -> of(value, Shown::fileName);
-      case "fingerprint", "aliases" -> of(value, this::fingerprint);
+      case "fingerprint", "earlierFingerprint", "aliases" -> of(value, this::fingerprint);
       case "fingerprints" ->
           CitedFindings.map(
               owner instanceof Impact impact

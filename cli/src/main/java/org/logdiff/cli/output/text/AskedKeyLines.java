@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.Action;
@@ -14,6 +16,7 @@ import org.logdiff.analysis.advice.plan.AskedKeys;
 import org.logdiff.analysis.advice.plan.ClusterAction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Downstream;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
@@ -37,7 +40,7 @@ public final class AskedKeyLines {
   }
 
   /**
-   * The same with only the first names of groups and transactional ids, and without hashed ones.
+   * The same with only the first names of groups and transactional ids, and without hidden ones.
    */
   Optional<String> onScreen(Action action) {
     return keys != null && AskedEntries.of(action).anyMatch(keys::hidesNames)
@@ -68,6 +71,10 @@ public final class AskedKeyLines {
     if (keys == null) {
       return Optional.of("logdiff compare -k names the keys.");
     }
+    if (asked.stream().anyMatch(key -> keys.hides(key.example().key().bytes()))) {
+      return Optional.of(
+          byOffsets(asked) + keys.howToShow(asked.size() == 1 ? "the key" : "the keys"));
+    }
     Map<String, List<String>> byTopic =
         asked.stream()
             .collect(
@@ -75,15 +82,29 @@ public final class AskedKeyLines {
                     key -> key.partition().topic(),
                     TreeMap::new,
                     Collectors.mapping(this::name, Collectors.toList())));
-    boolean isHidden = asked.stream().anyMatch(key -> keys.hides(key.example().key().bytes()));
     return Optional.of(
         byTopic.entrySet().stream()
-                .map(each ->
-                    Words.and(each.getValue().stream().distinct().toList())
-                        + (byTopic.size() == 1 ? " in topic " : " in ")
-                        + each.getKey())
-                .collect(Collectors.joining("; "))
-            + (isHidden ? keys.howToShow(asked.size() == 1 ? "the key" : "the keys") : ""));
+            .map(each ->
+                Words.and(each.getValue().stream().distinct().toList())
+                    + (byTopic.size() == 1 ? " in topic " : " in ")
+                    + each.getKey())
+            .collect(Collectors.joining("; ")));
+  }
+
+  /** The offset of its value names a hidden key. */
+  private static String byOffsets(List<AskedKeys.Key> asked) {
+    Map<String, SortedSet<Long>> offsets = new TreeMap<>();
+    asked.forEach(key ->
+        offsets
+            .computeIfAbsent(key.partition().partition(), any -> new TreeSet<>())
+            .add(key.example().offset()));
+    return offsets.entrySet().stream()
+        .map(each ->
+            (each.getValue().size() == 1 ? "the key at offset " : "the keys at offsets ")
+                + Words.and(each.getValue().stream().map(String::valueOf).toList())
+                + " of "
+                + each.getKey())
+        .collect(Collectors.joining("; "));
   }
 
   private String rewritten(Action action) {
@@ -105,10 +126,11 @@ public final class AskedKeyLines {
   private String rewritten(Action action, Function<Downstream.Rewritten, List<KeyEvidence>> which) {
     List<String> parts = new ArrayList<>();
     for (Assessment each : action.assessments()) {
+      List<KeyEvidence> all = which.apply(each.disputes().downstream().rewritten());
       List<String> own =
-          which.apply(each.disputes().downstream().rewritten()).stream()
-              .map(key -> keys.whole(each.partition(), key, List.of()))
-              .toList();
+          all.stream().anyMatch(key -> keys.hides(key.bytes()))
+              ? List.of(Figures.count(all.size(), "key"))
+              : all.stream().map(key -> keys.whole(each.partition(), key, List.of())).toList();
       if (!own.isEmpty()) {
         parts.add(Words.and(own) + " in " + each.partition());
       }

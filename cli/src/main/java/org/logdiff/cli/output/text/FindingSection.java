@@ -72,14 +72,14 @@ public final class FindingSection {
     }
     if (loss.keys() != null && loss.keys().count() > 0) {
       KeyLine line = keys.among("", loss.keys().examples(), finding.exhibits());
-      List<String> examples =
-          loss.keys().examples().stream()
-              .map(key -> line.inShort("", key, finding.exhibits()))
-              .toList();
+      List<String> examples = line.inShort("", loss.keys().examples(), finding.exhibits());
       page.spaced(
           2,
           "Keys: ",
-          String.join(", ", examples) + (loss.keys().count() > examples.size() ? " and more" : ""));
+          examples.isEmpty()
+              ? "hidden" + keys.howToShow("keys")
+              : String.join(", ", examples)
+                  + (loss.keys().count() > examples.size() ? " and more" : ""));
     }
   }
 

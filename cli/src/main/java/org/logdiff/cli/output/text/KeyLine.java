@@ -70,12 +70,20 @@ public final class KeyLine {
             .toList());
   }
 
-  /** The key alone, cut to fit a line, or the shortest hash that {@code --reveal} takes. */
+  /** The key alone, cut to fit a line, or what stands for it. */
   public String inShort(String partition, KeyEvidence evidence, List<Exhibit> exhibits) {
     String text = whole(partition, evidence, exhibits);
     return disclosure.inPartition(partition, evidence).decoded() != null
         ? text
         : Abbreviations.of(text, neighbours, LONGEST_IN_SHORT);
+  }
+
+  /** The same for those of some keys that are not {@linkplain #hides hidden}. */
+  public List<String> inShort(String partition, List<KeyEvidence> all, List<Exhibit> exhibits) {
+    return all.stream()
+        .filter(key -> !hides(key.bytes()))
+        .map(key -> inShort(partition, key, exhibits))
+        .toList();
   }
 
   /** The same without any cut. */
@@ -155,24 +163,24 @@ public final class KeyLine {
   }
 
   /**
-   * Says how to show a key that is only hashed, in parentheses to append; empty if the key is
-   * shown, or must stay hidden because of {@code --redact}.
+   * Says how to show a key that is hidden, in parentheses to append; empty if the key is shown, or
+   * must stay hidden because of {@code --redact}.
    */
   public String howToShow(Bytes key) {
     return hides(key) ? printable.spelled(" (--show-keys shows it)") : "";
   }
 
-  /** Says how to show hashed keys or names, in parentheses to append. */
+  /** Says how to show hidden keys or names, in parentheses to append. */
   public String howToShow(String things) {
     return printable.spelled(" (-k shows " + things + ")");
   }
 
   /** Whether only {@code --show-keys} is missing for the key to be shown. */
   public boolean hides(Bytes key) {
-    return disclosure.salt().isEmpty() && !disclosure.shows(key);
+    return disclosure.hides(key);
   }
 
-  /** The key in quotes, or the beginning of its hash. */
+  /** The key in quotes, or what stands for it. */
   public String brief(Bytes key) {
     return disclosure.shows(key) ? of(new KeyEvidence(key)) : disclosure.lineDigest(key);
   }
@@ -180,7 +188,9 @@ public final class KeyLine {
   /** Names the schema, because two keys that differ only in their schema id are different keys. */
   private String of(Bytes bytes, DecodedField decoded) {
     String size = Figures.count(bytes.length(), "byte");
-    if (!disclosure.shows(bytes)) {
+    if (hides(bytes)) {
+      return "hidden, " + size;
+    } else if (!disclosure.shows(bytes)) {
       return size + ", " + disclosure.lineDigest(bytes) + "...";
     }
     String whole = content(bytes, decoded);

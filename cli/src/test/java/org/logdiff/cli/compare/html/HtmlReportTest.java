@@ -186,8 +186,8 @@ class HtmlReportTest {
   void valuesAreShownOnlyIfAskedFor() throws Exception {
     String with = Pages.of(Pages.ofSample("lost-tombstone", true), false);
     String without = Pages.of(Pages.ofSample("lost-tombstone", false), false);
-    assertFalse(with.contains("Only the batch header is shown"));
-    assertTrue(without.contains("Only the batch header is shown"));
+    assertFalse(with.contains("adds the records"));
+    assertTrue(without.contains("adds the records"));
     assertTrue(with.length() > without.length());
   }
 

@@ -87,7 +87,7 @@ class JsonRendererTest {
     assertEquals("kafka2", finding.get("replica").textValue());
     assertEquals("3", finding.get("offset").toString());
     assertEquals("[[3,3]]", finding.get("candidateOffsets").toString());
-    assertEquals("{\"size\":1,\"hash\":\"" + HASH_OF_K + "\"}", finding.get("key").toString());
+    assertEquals("{\"size\":1,\"hash\":null}", finding.get("key").toString());
     assertEquals("1000", finding.get("producerId").toString());
     assertEquals(2, finding.get("assumptions").size());
     String faults = "\"faults\":[" + AWAY + "]";

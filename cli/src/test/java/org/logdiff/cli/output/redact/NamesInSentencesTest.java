@@ -58,6 +58,7 @@ class NamesInSentencesTest {
           "transactionalId",
           "directories",
           "fingerprint",
+          "earlierFingerprint",
           "fingerprints",
           "aliases",
           "sha256",
@@ -85,7 +86,7 @@ class NamesInSentencesTest {
               "(Shown|MarkedNames|Fingerprint)\\..*",
               "BrokerNames\\..*", // gives node ids, or asks Shown
               "Note.(what|why)", // a report takes them from shownNotes
-              "Name.value", // KeyDisclosure hashes the names that were read from keys
+              "Name.value", // KeyDisclosure hides the names that were read from keys
               "ImpactLists.readTemplate", // was checked before it was stored
               "TextLogFiles.numbered",
               "\\w*Setting.resource", // only the node id of a broker is printed

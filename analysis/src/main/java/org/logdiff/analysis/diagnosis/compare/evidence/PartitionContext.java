@@ -18,6 +18,7 @@ import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.BeyondStable;
+import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.TopicPartition;
 
@@ -297,11 +298,22 @@ public record PartitionContext(
    * The fingerprint of a fault in this partition.
    *
    * @param replica null if the fault belongs to no single replica
-   * @param key null if the fault is not about a key
    * @param offset the offset of the record, the transaction or the conflict
    */
-  public String fingerprint(FindingKind kind, Replica replica, KeyHash key, long offset) {
-    return Fingerprint.of(kind, partition(), topicId(), nodeOf(replica), key, offset);
+  public String fingerprint(FindingKind kind, Replica replica, long offset) {
+    return Fingerprint.of(kind, partition(), topicId(), nodeOf(replica), null, offset);
+  }
+
+  /** Begins a finding about one key, whose value has that offset. The replica may be null. */
+  public FindingBuilder aboutKey(
+      FindingKind kind, Replica replica, KeyHash key, long offset, String summary) {
+    String node = nodeOf(replica);
+    return new FindingBuilder(
+            kind,
+            Fingerprint.ofKey(kind, partition(), topicId(), node, offset),
+            replica == null ? null : replica.name(),
+            summary)
+        .earlierFingerprint(Fingerprint.of(kind, partition(), topicId(), node, key, offset));
   }
 
   /** How a fingerprint names a replica, or null. */

@@ -97,7 +97,7 @@ record AlteredRecords(PartitionContext context) {
     }
     return new FindingBuilder(
             FindingKind.CONFLICTING_RECORD,
-            context.fingerprint(FindingKind.CONFLICTING_RECORD, null, null, offset),
+            context.fingerprint(FindingKind.CONFLICTING_RECORD, null, offset),
             first.outvoted().orElse(null),
             "the replicas on "
                 + whoDiffers(first)

@@ -77,11 +77,7 @@ final class DamageFindings {
                 + ", position "
                 + position
                 + ": "
-                + damage.field()
-                + " stored "
-                + damage.stored()
-                + ", expected "
-                + damage.expected()
+                + damage.contrast()
                 + (stretch.spans() > 1 ? "; likewise for " + stretch.spans() + " batches" : ""),
             "5.3 q"));
     tail.flatMap(t -> step(t, replica.lastStop(), span.expectedOffset())).ifPresent(steps::add);
@@ -124,7 +120,7 @@ final class DamageFindings {
                     damage.position(),
                     damage.length(),
                     null,
-                    damage.field() + " stored " + damage.stored())))
+                    damage.fieldAsStored())))
         .causes(isUnknownTail ? bothReadings() : ifCut)
         .doubtedIf(
             !ifCut.isEmpty(),

@@ -24,7 +24,6 @@ import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.Reading;
@@ -66,10 +65,12 @@ final class DisputedValues {
     if (count != null) {
       steps.add(new Step(Confidence.DERIVED, inWords(count.shortage()), TooFewOffsets.RULE));
     }
-    return new FindingBuilder(
+    return context
+        .aboutKey(
             FindingKind.DISPUTED_VALUE,
-            context.fingerprint(FindingKind.DISPUTED_VALUE, null, key.history.hash, offset),
             null,
+            key.history.hash,
+            offset,
             sides.summary + "; " + whyOpen(dispute))
         .confidence(Confidence.INFERRED)
         .at(offset)

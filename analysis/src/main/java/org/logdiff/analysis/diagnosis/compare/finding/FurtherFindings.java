@@ -58,7 +58,11 @@ final class FurtherFindings {
       String node,
       int record,
       List<Object> judgement) {
-    String fingerprint(KeyHash key, long valueOffset) {
+    String fingerprint(long valueOffset) {
+      return Fingerprint.ofKey(kind, partition, topicId, node, valueOffset);
+    }
+
+    String earlierFingerprint(KeyHash key, long valueOffset) {
       return Fingerprint.of(kind, partition, topicId, node, key, valueOffset);
     }
   }
@@ -85,7 +89,8 @@ final class FurtherFindings {
       return new FurtherKeys.Member(
           key,
           valueOffset,
-          () -> address == NONE ? form.fingerprint(KeyHash.of(key), valueOffset) : fingerprint,
+          () -> address == NONE ? form.fingerprint(valueOffset) : fingerprint,
+          () -> form.earlierFingerprint(KeyHash.of(key), valueOffset),
           address == NONE
               ? null
               : new FurtherKeys.Stored(
@@ -142,14 +147,16 @@ final class FurtherFindings {
     long mask = 0;
     for (LossOptions.Choice choice : request.listing().options().choices()) {
       for (Form form : forms) {
-        mask = mask << 1 | (isKept && choice.has(fingerprint(form, key)) ? 1 : 0);
+        mask = mask << 1 | (isKept && isChosen(choice, form, key) ? 1 : 0);
       }
     }
     return mask;
   }
 
-  private String fingerprint(Form form, int key) {
-    return form.fingerprint(groups.histories().suspects().hashOf(key), valueOffset(form, key));
+  private boolean isChosen(LossOptions.Choice choice, Form form, int key) {
+    long offset = valueOffset(form, key);
+    return choice.has(form.fingerprint(offset))
+        || choice.has(form.earlierFingerprint(groups.histories().suspects().hashOf(key), offset));
   }
 
   private long valueOffset(Form form, int key) {
@@ -234,7 +241,7 @@ final class FurtherFindings {
       }
     }
     byExample.put(
-        fingerprint(form, example),
+        form.fingerprint(valueOffset(form, example)),
         new FurtherKeys(LazyList.map(rows.toList(), row -> row.asMember(form, stored)), isChecked));
     return true;
   }

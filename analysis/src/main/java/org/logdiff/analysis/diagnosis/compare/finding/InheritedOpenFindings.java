@@ -139,7 +139,7 @@ public final class InheritedOpenFindings {
     CutCandidates.note(notes, loss.candidates(), replica.name(), "the marker");
     return new FindingBuilder(
             kind,
-            context.fingerprint(kind, replica, null, loss.open().firstOffset()),
+            context.fingerprint(kind, replica, loss.open().firstOffset()),
             replica.name(),
             summary(loss, kind, replica, mayBeJoined(loss) ? null : offset, reopened))
         .aliases(context.aliases(kind, replica, loss.open().firstOffset()))

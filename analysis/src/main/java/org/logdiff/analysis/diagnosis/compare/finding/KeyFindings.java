@@ -288,11 +288,8 @@ public final class KeyFindings {
   private FindingBuilder about(
       FindingKind kind, KeyEvaluation key, KeyJudgement judgement, String summary) {
     Replica replica = context.replicas().get(judgement.replica());
-    return new FindingBuilder(
-            kind,
-            context.fingerprint(kind, replica, key.history.hash, judgement.offset()),
-            replica.name(),
-            summary)
+    return context
+        .aboutKey(kind, replica, key.history.hash, judgement.offset(), summary)
         .key(new KeyEvidence(key.history.key()))
         .records(judgement.offset())
         .detail(detail(key, judgement))

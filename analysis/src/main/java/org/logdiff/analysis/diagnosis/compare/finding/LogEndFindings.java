@@ -77,7 +77,7 @@ public final class LogEndFindings {
     steps.addAll(seen);
     return new FindingBuilder(
             FindingKind.TORN_TAIL,
-            context.fingerprint(FindingKind.TORN_TAIL, replica, null, end),
+            context.fingerprint(FindingKind.TORN_TAIL, replica, end),
             replica.name(),
             "the log of " + replica.name() + " once reached further than " + end)
         .among(end, List.of())

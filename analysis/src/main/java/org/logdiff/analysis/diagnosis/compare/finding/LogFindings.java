@@ -196,7 +196,7 @@ public final class LogFindings {
       Replica replica, long offset, String statement, List<Exhibit> exhibits) {
     return new FindingBuilder(
             FindingKind.DAMAGED_BATCH,
-            context.fingerprint(FindingKind.DAMAGED_BATCH, replica, null, offset),
+            context.fingerprint(FindingKind.DAMAGED_BATCH, replica, offset),
             replica == null ? null : replica.name(),
             "a batch header is damaged outside its checksum")
         .confidence(Confidence.DERIVED)
@@ -221,7 +221,7 @@ public final class LogFindings {
             && replica.isSegmentBase(range.last() + 1);
     return new FindingBuilder(
             FindingKind.UNEXPLAINED_LOSS,
-            context.fingerprint(FindingKind.UNEXPLAINED_LOSS, replica, null, range.first()),
+            context.fingerprint(FindingKind.UNEXPLAINED_LOSS, replica, range.first()),
             replica.name(),
             replica.name()
                 + " lacks "

@@ -67,7 +67,7 @@ final class LostBeginning {
             "5.5"));
     return new FindingBuilder(
             kind,
-            context.fingerprint(kind, null, null, start),
+            context.fingerprint(kind, null, start),
             null,
             "all replicas lack %s, although the topic is only compacted. Keys that were last written below offset %d may be lost%s"
                 .formatted(Offsets.named(offsets), start, leftovers(context.replicas(), offsets)))

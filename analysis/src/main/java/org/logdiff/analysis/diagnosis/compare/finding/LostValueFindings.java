@@ -13,7 +13,6 @@ import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.LifeEvent;
@@ -43,10 +42,12 @@ public final class LostValueFindings {
         new Step(
             Confidence.OBSERVED, witness.name() + " has a value of the key at " + offset, null));
     steps.addAll(reasons(context, lost));
-    return new FindingBuilder(
+    return context
+        .aboutKey(
             FindingKind.UNEXPLAINED_LOSS,
-            context.fingerprint(FindingKind.UNEXPLAINED_LOSS, replica, key.history.hash, offset),
-            replica.name(),
+            replica,
+            key.history.hash,
+            offset,
             replica.name()
                 + " lacks the record at offset "
                 + offset

@@ -189,7 +189,7 @@ public final class MarkerFindings {
     boolean isObserved = loss.row() == MarkerCase.MARKER_ELSEWHERE && loss.isExact();
     return new FindingBuilder(
             kind.kind(),
-            context.fingerprint(kind.kind(), replica, null, part.firstOffset()),
+            context.fingerprint(kind.kind(), replica, part.firstOffset()),
             replica.name(),
             summary(
                 kind.kind(),
@@ -357,7 +357,7 @@ public final class MarkerFindings {
     FindingDetail detail = detail(kind, part, r, place);
     return new FindingBuilder(
             kind,
-            context.fingerprint(kind, replica, null, part.firstOffset()),
+            context.fingerprint(kind, replica, part.firstOffset()),
             replica.name(),
             summary(
                 kind,

@@ -83,7 +83,7 @@ public final class MisledCleanerFindings {
         .forEach(place -> picture.range(place, 0, "possible offset of lost ABORT", true));
     return new FindingBuilder(
             FindingKind.LOST_ABORT_MARKER,
-            context.fingerprint(FindingKind.LOST_ABORT_MARKER, replica, null, first.offset()),
+            context.fingerprint(FindingKind.LOST_ABORT_MARKER, replica, first.offset()),
             replica.name(),
             replica.name()
                 + " missed an ABORT marker"

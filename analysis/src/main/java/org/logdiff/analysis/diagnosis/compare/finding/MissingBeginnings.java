@@ -166,7 +166,7 @@ public final class MissingBeginnings {
             "section 5"));
     return new FindingBuilder(
             kind,
-            context.fingerprint(kind, replica, null, replica.logStartOffset()),
+            context.fingerprint(kind, replica, replica.logStartOffset()),
             replica.name(),
             (mayLackFiles ? "the copy of " : "")
                 + replica.name()

@@ -77,7 +77,7 @@ public final class OnlyCopyFindings {
     String offsets = Offsets.text(range);
     return new FindingBuilder(
             FindingKind.ONLY_COPY,
-            context.fingerprint(FindingKind.ONLY_COPY, replica, null, range.first()),
+            context.fingerprint(FindingKind.ONLY_COPY, replica, range.first()),
             replica.name(),
             "the only copy of "
                 + (range.first() == range.last() ? "offset " : "offsets ")

@@ -312,8 +312,7 @@ public final class PartingFindings {
         kind == FindingKind.POSSIBLY_COMMITTED_TAIL ? FindingKind.CONFLICTING_RECORD : kind;
     return new FindingBuilder(
             kind,
-            context.fingerprint(
-                identity, parting.isSideKnown() ? one : null, null, parting.offset()),
+            context.fingerprint(identity, parting.isSideKnown() ? one : null, parting.offset()),
             parting.isSideKnown() ? one.name() : null,
             summary)
         .at(parting.offset())

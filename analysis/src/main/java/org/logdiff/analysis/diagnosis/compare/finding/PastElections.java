@@ -109,7 +109,7 @@ final class PastElections {
     String follower = line.node() < 0 ? "a follower" : leadership.nameOf(line.node());
     return new FindingBuilder(
             FindingKind.RECORDS_LOST_IN_ELECTION,
-            context.fingerprint(FindingKind.UNCLEAN_ELECTION, null, null, election.leaderEpoch()),
+            context.fingerprint(FindingKind.UNCLEAN_ELECTION, null, election.leaderEpoch()),
             null,
             "the committed records at %s are lost: %s was elected %s, and %s truncated them"
                 .formatted(
@@ -141,7 +141,7 @@ final class PastElections {
     String leader = leadership.nameOf(election.leader());
     return new FindingBuilder(
             kind,
-            context.fingerprint(kind, null, null, election.leaderEpoch()),
+            context.fingerprint(kind, null, election.leaderEpoch()),
             null,
             leader
                 + " was elected with an empty disk, so any earlier records are lost on all these replicas")
@@ -192,7 +192,7 @@ final class PastElections {
     Optional<LogLine> line = leadership.logged().flatMap(logs -> logs.lineOf(election));
     return new FindingBuilder(
             kind,
-            context.fingerprint(kind, null, null, election.leaderEpoch()),
+            context.fingerprint(kind, null, election.leaderEpoch()),
             null,
             elected
                 + consequence.formatted(

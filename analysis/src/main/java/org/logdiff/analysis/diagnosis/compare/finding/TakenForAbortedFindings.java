@@ -96,7 +96,7 @@ final class TakenForAbortedFindings {
     }
     return new FindingBuilder(
             FindingKind.LOST_COMMIT_MARKER,
-            context.fingerprint(FindingKind.LOST_COMMIT_MARKER, replica, null, part.firstOffset()),
+            context.fingerprint(FindingKind.LOST_COMMIT_MARKER, replica, part.firstOffset()),
             replica.name(),
             replica.name() + " missed the COMMIT marker of " + transaction)
         .aliases(context.aliases(FindingKind.LOST_COMMIT_MARKER, replica, part.firstOffset()))

@@ -90,7 +90,7 @@ record TruncatedMarkerFindings(
 
     return new FindingBuilder(
             kind,
-            context.fingerprint(kind, replica, null, loss.offsets().first()),
+            context.fingerprint(kind, replica, loss.offsets().first()),
             replica.name(),
             "%s lacks %s for %s, producer %d, which was truncated in a change of leader"
                 .formatted(

@@ -123,7 +123,7 @@ public final class UnevenCompaction {
     return new FindingBuilder(
             FindingKind.UNEVEN_COMPACTION,
             // Without an offset, because retention deletes the first records one after another.
-            context.fingerprint(FindingKind.UNEVEN_COMPACTION, replica, null, 0),
+            context.fingerprint(FindingKind.UNEVEN_COMPACTION, replica, 0),
             replica.name(),
             difference
                 + " (within "

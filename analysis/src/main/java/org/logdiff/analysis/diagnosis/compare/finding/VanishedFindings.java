@@ -159,7 +159,7 @@ public final class VanishedFindings {
     FindingKind kind = FindingKind.LOST_COMMIT_MARKER;
     return new FindingBuilder(
             kind,
-            context.fingerprint(kind, replica, null, firstOffset),
+            context.fingerprint(kind, replica, firstOffset),
             replica.name(),
             replica.name()
                 + " missed the COMMIT marker of producer "
