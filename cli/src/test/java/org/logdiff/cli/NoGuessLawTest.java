@@ -49,7 +49,7 @@ class NoGuessLawTest {
           "shell DIR -c findings -c export~@a.json -c export~@a.html -c export~@a.md");
 
   private static final Pattern TIME =
-      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(</span>)?[T ]\\d\\d:\\d\\d(:\\d\\d)?(\\.\\d+)?");
+      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(</span>)?[T\\s]+\\d\\d:\\d\\d(:\\d\\d)?(\\.\\d+)?");
 
   @TempDir Path folder;
 
