@@ -54,6 +54,26 @@ public record PartitionAccount(
         : Optional.empty();
   }
 
+  /** The account as it was before a running broker appended the offsets from one on. */
+  public PartitionAccount before(long endOffset) {
+    List<Entry> earlier = new ArrayList<>();
+    for (Entry entry : entries) {
+      if (entry.location() != Location.LIVE_SEGMENTS || entry.offsets().last() < endOffset) {
+        earlier.add(entry);
+      } else if (entry.offsets().first() < endOffset) {
+        earlier.add(entry.limitedTo(new OffsetRange(entry.offsets().first(), endOffset - 1)));
+      }
+    }
+    // A stored offset beyond the present end is missing, whatever was appended.
+    return new PartitionAccount(
+        partition,
+        earlier,
+        contradictions,
+        logStartOffset,
+        endOffset,
+        storedEndOffset > logEndOffset ? storedEndOffset : Math.min(storedEndOffset, endOffset));
+  }
+
   /** The offsets from the first to before the end that live segments hold. */
   public List<OffsetRange> heldBetween(long first, long end) {
     return first < end

@@ -48,6 +48,7 @@ public final class LogAccounting {
       List<BrokerAccount> beside,
       ClusterMetadataLog metadata,
       LoadedLog log,
+      ActiveSegments active,
       long atMs)
       throws IOException {
     // BrokerStart compares a future log with the replica that it replaces.
@@ -60,8 +61,11 @@ public final class LogAccounting {
         || log.use() == LoadedLog.Use.NOT_LOADED) {
       return AccountedLog.NOTHING;
     }
+    PartitionAccount account = broker.of(log.partition(), beside);
+    boolean hasGrown =
+        account.logEndOffset() > log.logEndOffset() && active.hasChanged(log.directory());
     return new LogAccounting(view, broker, metadata, log)
-        .of(broker.of(log.partition(), beside), atMs);
+        .of(hasGrown ? account.before(log.logEndOffset()) : account, atMs);
   }
 
   private AccountedLog of(PartitionAccount account, long atMs) throws IOException {

@@ -49,6 +49,7 @@ public final class LogDirStart {
   private final ClusterMetadataLog metadata;
   private final Optional<MetaProperties> meta;
   private final Optional<QuotedStart> quoted;
+  private final ActiveSegments active;
   private final Map<OffsetCheckpoint.Kind, Map<TopicPartition, Long>> checkpoints =
       new EnumMap<>(OffsetCheckpoint.Kind.class);
   private final Set<String> cleanedTopics = new HashSet<>();
@@ -63,6 +64,7 @@ public final class LogDirStart {
     this.listing = listing;
     this.metadata = metadata;
     meta = listing.metaProperties().value();
+    active = new ActiveSegments(listing.view());
     quoted = QuotedStart.in(listing.view(), path());
     if (quoted.isPresent()) {
       hazards.addAll(quoted.get().hazards());
@@ -136,7 +138,7 @@ public final class LogDirStart {
             .get()
             .accounts()
             .getOrDefault(log.directory().getFileName().toString(), AccountedLog.NOTHING)
-        : LogAccounting.of(listing.view(), account, beside, metadata, log, atMs);
+        : LogAccounting.of(listing.view(), account, beside, metadata, log, active, atMs);
   }
 
   public Path path() {
@@ -226,10 +228,12 @@ public final class LogDirStart {
       return new LoadedLog(
           name.partition(), directory, LoadedLog.Use.DELETED, -1, -1, List.of(), List.of());
     }
+    PartitionDirectory files = PartitionDirectory.listExisting(listing.view(), directory);
+    active.note(directory, files);
     return start.of(
         listing.view(),
         directory,
-        PartitionDirectory.listExisting(listing.view(), directory).entries(),
+        files.entries(),
         name,
         wasClean,
         stored(OffsetCheckpoint.Kind.RECOVERY_POINT).getOrDefault(name.partition(), 0L),
