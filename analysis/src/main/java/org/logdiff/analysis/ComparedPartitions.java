@@ -65,15 +65,18 @@ final class ComparedPartitions {
     }
     assessments.values().forEach(this::noteFaultyIndexes);
     for (String partition : partitions) {
-      if (Optional.ofNullable(assessments.get(partition))
-          .filter(each -> each.facts().verdict() != Verdict.UNDETERMINED)
-          .isEmpty()) {
+      Optional<Assessment> assessment = Optional.ofNullable(assessments.get(partition));
+      if (assessment.filter(each -> each.facts().verdict() != Verdict.UNDETERMINED).isEmpty()) {
         notes.add(
             new NotExamined(
-                null,
-                Shown.partition(partition),
-                "whether a replica has missed a marker is not decided; run logdiff on the log dirs of all brokers",
-                false));
+                    null,
+                    Shown.partition(partition),
+                    "whether a replica has missed a marker is not decided; run logdiff on the log dirs of all brokers",
+                    false)
+                .withCause(
+                    assessment.filter(Assessment::isCompared).isPresent()
+                        ? NotExamined.Cause.COMPARISON_UNDETERMINED
+                        : NotExamined.Cause.OTHER));
       }
     }
   }

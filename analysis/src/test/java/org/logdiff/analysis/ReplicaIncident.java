@@ -166,7 +166,7 @@ final class ReplicaIncident {
     return results;
   }
 
-  private static final class Silent implements StartListener {
+  static final class Silent implements StartListener {
     @Override
     public <T> T during(Function<Progress, T> step) {
       return step.apply(Progress.NONE);

@@ -1,6 +1,7 @@
 package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.cli.WholeOutageTest.run;
 
 import java.io.IOException;
@@ -43,7 +44,12 @@ class AlteredRecordTest {
         printed.text().contains("loses data") || printed.text().contains("diverge"),
         printed.text());
     run("key", key, cluster(), "-p", "foo-0")
-        .assertIs(0, "one value at offset", "another value at offset", " other value at ");
+        .assertIs(1, "one value at offset", "another value at offset", " other value at ");
+    Printed ofOther = run("key", key, cluster(), "-p", "foo-1");
+    ofOther.assertIs(0, "the replicas of foo-0 differ");
+    assertTrue(
+        ofOther.text().matches("(?s)Consumers get the value at offset \\d+ of foo-1.*"),
+        ofOther.text());
   }
 
   @Test

@@ -159,6 +159,18 @@ class CollectCommandTest {
   }
 
   @Test
+  void keyFindsAHashedKeyWithTheSecretAndRefusesWithoutIt() throws IOException {
+    List<Path> slim = collect(brokers, folder, "--redact", secret('a'));
+    SlimRuns.Run found = run("key", "user-17", slim, "-t", "foo", "--secret", secret('a'));
+    assertEquals(1, found.status(), found.err());
+    assertTrue(found.out().contains("missed a tombstone"), found.out());
+    assertRefused("add --secret FILE", "key", "user-17", slim, "-t", "foo");
+    assertRefused("another secret", "key", "user-17", slim, "-t", "foo", "--secret", secret('b'));
+    assertRefused(
+        "only a whole key", "key", "/user-17/", slim, "-t", "foo", "--secret", secret('a'));
+  }
+
+  @Test
   void formsThatWouldConflictAreRefusedByName() throws IOException {
     Path first = collect(brokers, folder, "--redact", secret('a')).get(0);
     for (Path other :

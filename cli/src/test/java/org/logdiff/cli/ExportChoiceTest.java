@@ -46,6 +46,26 @@ class ExportChoiceTest {
   }
 
   @Test
+  void oneReplicaNamesItsLongOutageAndTheGapsInsideItsSegments() {
+    assertEquals(0, export(List.of(Samples.named("lost-tombstone").broker("kafka2"))), test.out());
+    assertTrue(test.out().contains("out of the ISR for long enough"), test.out());
+    assertTrue(test.out().contains("No segment has offsets 0, 3 and 5-12"), test.out());
+  }
+
+  @Test
+  void oneReplicaWithoutSuchAnOutageNamesNone() {
+    assertEquals(0, export(List.of(Samples.named("lost-tombstone").broker("kafka1"))), test.out());
+    assertFalse(test.out().contains("out of the ISR"), test.out());
+  }
+
+  @Test
+  void aReplicaThatWasAwayForLongAndIsNotGivenLeavesTheExportOpen() {
+    Sample sample = Samples.named("lost-tombstone");
+    assertEquals(3, export(List.of(sample.broker("kafka1"), sample.broker("kafka3"))), test.out());
+    assertTrue(test.out().contains("2 of 3 replicas given"), test.out());
+  }
+
+  @Test
   void committedRecordsOfAnEarlierLeaderAreNamed() {
     assertEquals(3, export(Samples.named("unclean-election").brokers()), test.out());
     assertTrue(test.out().contains("offsets 2 to 3 of "), test.out());

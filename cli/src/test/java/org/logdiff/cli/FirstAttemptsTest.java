@@ -73,7 +73,7 @@ class FirstAttemptsTest {
     "1, compare, -v",
     "1, compare, --color never",
     "0, inspect, --batches",
-    "0, key user-17, --plan"
+    "1, key user-17, --plan"
   })
   void anOptionMayBeRepeated(int status, String command, String option) {
     String once = command + " " + LOST + " -p foo-0 " + option;

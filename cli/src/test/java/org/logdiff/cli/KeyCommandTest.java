@@ -46,17 +46,17 @@ class KeyCommandTest {
   @Test
   void byTextBytesAndHash() throws IOException {
     String text = out(1, LOST, "--keys", "-").strip().replace("foo-0\t", "");
-    String history = out(0, "key", text, LOST);
+    String history = out(1, "key", text, LOST);
     assertTrue(Pattern.compile("latest +none +value at 1 +none").matcher(history).find(), history);
     String hex = "0x" + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
     String hash = "sha256:9da2aeb24657b466..."; // as inspect and earlier releases print it
-    assertEquals(history, out(0, "key", hex, LOST));
-    assertEquals(history, out(0, "key", hash, LOST));
+    assertEquals(history, out(1, "key", hex, LOST));
+    assertEquals(history, out(1, "key", hash, LOST));
     assertTrue(out(0, "inspect", LOST, "-k", "--key", hash).contains('"' + text + '"'));
 
     String secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef").toString();
     String salted = hashIn(out(1, LOST, "--redact", secret));
-    assertEquals(history, out(0, "key", salted, LOST, "--secret", secret));
+    assertEquals(history, out(1, "key", salted, LOST, "--secret", secret));
     assertTrue(out(2, "key", salted, LOST).contains("--redact"));
   }
 
@@ -85,7 +85,7 @@ class KeyCommandTest {
 
   @Test
   void theAnswerComesFirst() {
-    String differing = out(0, "key", "user-17", LOST, "-t", "foo").replaceAll("\\s+", " ");
+    String differing = out(1, "key", "user-17", LOST, "-t", "foo").replaceAll("\\s+", " ");
     assertTrue(
         differing.startsWith("What consumers get for this key depends on the leader"), differing);
     String deleted =

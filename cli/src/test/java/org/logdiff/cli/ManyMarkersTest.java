@@ -107,7 +107,7 @@ class ManyMarkersTest {
 
   @Test
   void theTransactionsOfAnyProducerHaveItsLostMarker() {
-    String text = run(0, "txns", cluster, "--producer", 1030);
+    String text = run(1, "txns", cluster, "--producer", 1030);
     assertTrue(text.contains("ABORT marker"), text);
   }
 

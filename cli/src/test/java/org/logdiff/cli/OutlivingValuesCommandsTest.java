@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
+import org.logdiff.format.disk.EvidenceView;
 
 /** No command is green about a value that will outlive its tombstone. */
 class OutlivingValuesCommandsTest {
@@ -62,6 +65,28 @@ class OutlivingValuesCommandsTest {
 
     assertTrue(answer.contains("The key may come back on broker 3"), answer);
     assertTrue(answer.contains("Do not hasten compaction"), answer);
+  }
+
+  /** Only the broker's metadata log shows when it was copied, and so that the checkpoint is old. */
+  @Test
+  void keyIsAsSureAsCheckBelowTheOldCheckpointOfARunningBroker() throws IOException {
+    Path logDir = cluster.resolve("kafka3");
+    Files.delete(logDir.resolve(".kafka_cleanshutdown"));
+    long copiedMs =
+        new BrokerCopies(new EvidenceView(), List.of(logDir), () -> null)
+            .metadataEndOf(3)
+            .timestampMs();
+    try (Stream<Path> files = Files.walk(logDir)) {
+      for (Path file : files.toList()) {
+        boolean isOfLastPass =
+            file.endsWith("cleaner-offset-checkpoint") || file.getParent().endsWith("foo-0");
+        Files.setLastModifiedTime(
+            file, FileTime.fromMillis(copiedMs - (isOfLastPass ? 3_600_000 : 0)));
+      }
+    }
+
+    assertTrue(run("check", cluster.toString(), "-p", "foo-0").contains("key will come back"));
+    assertTrue(run("key", KEY, cluster.toString()).contains("The key will come back on broker 3"));
   }
 
   @Test

@@ -82,11 +82,20 @@ class RunningBrokersTest {
   }
 
   @Test
+  void startSpeaksOfAnUncleanShutdownOnlyIfThereWasOne() throws IOException {
+    cluster.inSync(0).inSync(1);
+    Printed unknown = run("start", cluster.broker(1));
+    assertFalse(unknown.text().contains("unclean"), unknown.text());
+    run("start", cluster.broker(1), "--brokers-were", "down")
+        .assertIs(0, "There was an unclean shutdown.");
+  }
+
+  @Test
   void theStartOfABrokerThatRunsAgainDependsOnTheFirstStep() throws IOException {
     cluster.shortened(2, 0).copiedNow(2).crashed(2).inSync(0).inSync(1).withIsr(2);
     Files.createFile(cluster.broker(2).resolve(".kafka_cleanshutdown"));
     run("start", cluster.broker(2), "--beside", cluster.broker(1), cluster.broker(3))
-        .assertIs(1, "1. Check that Kafka is down");
+        .assertIs(3, "DO NOT START if the brokers are down", "1. Check that Kafka is down");
     run("start", cluster.broker(2), "--beside", cluster.broker(1), "--brokers-were", "running")
         .assertIs(3, "the broker was running");
   }
@@ -136,7 +145,7 @@ class RunningBrokersTest {
     answered.assertIs(0, "started or stopped during the copy");
     assertFalse(answered.text().contains("add --brokers-were running"), answered.text());
     run("start", cluster.broker(2), "--config", "cleanup.policy=compact,delete")
-        .assertIs(1, "too early", "1. Check that Kafka is down");
+        .assertIs(3, "too early", "1. Check that Kafka is down");
   }
 
   @Test
@@ -275,7 +284,7 @@ class RunningBrokersTest {
                         options.stream())
                     .toArray());
 
-    start.apply(List.of()).assertIs(1, "too early", "1. Check that Kafka is down");
+    start.apply(List.of()).assertIs(3, "too early", "1. Check that Kafka is down");
     start.apply(List.of("--brokers-were", "down")).assertIs(1, "too early");
     start.apply(List.of("--brokers-were", "running")).assertIs(3, "the broker was running");
   }

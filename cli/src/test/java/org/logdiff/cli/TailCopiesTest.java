@@ -100,7 +100,8 @@ class TailCopiesTest {
     cluster.inSync(0).inSync(1);
     Path checkpoint = cluster.broker(1).resolve("replication-offset-checkpoint");
     Files.writeString(checkpoint, Files.readString(checkpoint).replace("foo 1 36", "foo 1 40"));
-    assertEquals("not-safe", start(1).path("answer").asText());
+    assertEquals("undetermined", start(1).path("answer").asText());
+    assertTrue(start(1).at("/brokers/0/mustNotStart").asBoolean());
 
     assertEquals(Set.of(0), Set.copyOf(copyTails(start(1))));
     for (int node = 1; node <= 3; node++) {

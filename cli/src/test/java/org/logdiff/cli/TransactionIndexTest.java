@@ -48,7 +48,7 @@ class TransactionIndexTest {
     onAll("check", "-p", "foo-0").assertIs(1, FINDING);
     onAll("txns", "-p", "foo-0").assertIs(2, "transaction index contradicts its markers");
     onAll("key k6", "-p", "foo-0")
-        .assertIs(0, "serves the aborted tombstone at offset 263", "The replicas differ");
+        .assertIs(1, "serves the aborted tombstone at offset 263", "The replicas differ");
   }
 
   @Test

@@ -69,7 +69,7 @@ class TransactionsOfFollowersTest {
     loseMarker(true);
     Run run =
         expect(
-            2,
+            1,
             txns(option),
             "orders-0 on broker 2",
             "this replica lacks its marker",
@@ -94,7 +94,7 @@ class TransactionsOfFollowersTest {
     expect(1, cluster.compare());
     spread();
     byte[] before = Files.readAllBytes(cluster.state);
-    expect(2, txns(option, "--state=" + cluster.state), "has lost its marker. It was committed.");
+    expect(1, txns(option, "--state=" + cluster.state), "has lost its marker. It was committed.");
     assertArrayEquals(before, Files.readAllBytes(cluster.state));
   }
 
@@ -103,7 +103,7 @@ class TransactionsOfFollowersTest {
     loseMarker(true);
     expect(1, cluster.watch());
     spread();
-    expect(2, txns("--open", "--state=" + cluster.state), "It may have been committed.");
+    expect(1, txns("--open", "--state=" + cluster.state), "It may have been committed.");
     log.appendMarker(7, false);
     expect(
         2,

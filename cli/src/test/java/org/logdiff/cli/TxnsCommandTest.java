@@ -139,7 +139,7 @@ class TxnsCommandTest {
         List.of("hanging-on-all", "stuck-lso-tv2-killed", "healthy-transactions-tv0")) {
       for (String form : List.of("--verbose", "--json=-", "--metrics=-")) {
         assertEquals(
-            0,
+            sample.startsWith("stuck") ? 1 : 0,
             run(
                 CAPTURED.resolve(sample).toString(),
                 "--redact",

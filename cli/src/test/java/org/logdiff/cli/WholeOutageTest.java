@@ -49,7 +49,8 @@ class WholeOutageTest {
         cluster.cut(node, 0);
       }
     }
-    onAll("start").assertIs(cut == 0 ? 0 : 1);
+    onAll("start").assertIs(cut == 0 ? 0 : 3, cut == 0 ? "no fault" : "DO NOT START if the");
+    onAll("start", "--brokers-were", "down").assertIs(cut == 0 ? 0 : 1);
     assertEquals(cut == 0, onAll("check", "-p", "foo-0").status == 0);
     onAll("compare", "-p", "foo-0").assertIs(cut == 0 ? 0 : 3);
     Printed compared = onAll("compare", "-p", "foo-0", "--brokers-were", "down");

@@ -64,7 +64,9 @@ public record NotExamined(
     /** The broker has missed records in an outage, and has partitions that were not compared. */
     REST_OF_BROKER,
     /** All fetched replicas of a topic that is only compacted lack the first offsets. */
-    UNSEEN_BEGINNING
+    UNSEEN_BEGINNING,
+    /** Several replicas were compared on behalf of another command, without a verdict. */
+    COMPARISON_UNDETERMINED
   }
 
   /** A note whose cause makes no difference to a later decision. */

@@ -1,17 +1,18 @@
 package org.logdiff.cli.command;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.command.start.StartReport;
 import org.logdiff.analysis.diagnosis.cleaner.CleaningReport;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
-import org.logdiff.analysis.transaction.listing.TransactionsReport;
 
 /** What the shell is told. Constants are in order of precedence: of several, the first counts. */
 public enum ExitStatus {
@@ -55,17 +56,16 @@ public enum ExitStatus {
       status = status.and(NOT_DONE);
     }
     for (PartitionReport partition : report.partitions()) {
-      status = status.and(of(partition.verdict()));
-      if (partition.findings().stream().anyMatch(f -> f.severity() == Severity.ERROR)) {
-        status = status.and(ERROR_FOUND);
-      }
+      status = status.and(of(partition.verdict(), partition.findings()));
     }
     return status;
   }
 
-  /** The status of a listing, which shows and judges nothing. */
-  public static ExitStatus of(TransactionsReport report) {
-    return report.isIncomplete() ? NOT_DONE : CLEAN;
+  /** The status of the comparison of one partition. */
+  public static ExitStatus of(Verdict verdict, List<Finding> findings) {
+    return findings.stream().anyMatch(each -> each.severity() == Severity.ERROR)
+        ? ERROR_FOUND
+        : of(verdict);
   }
 
   /** The status of a replay, which judges only whether deleted keys come back. */

@@ -68,10 +68,10 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:The replicas were searched, whatever they hold.",
-      "1:A deleted key will come back when its tombstone expires.",
+      "0:The replicas were searched, and no fault of theirs decides the key.",
+      "1:An error of the comparison decides the key, or it comes back when its tombstone expires.",
       "2:Something that was asked for could not be done.",
-      "3:Some records could not be read, or a deleted key may come back."
+      "3:Some records could not be read, the comparison is undetermined, or a deleted key may come back."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -135,7 +135,8 @@ public final class KeyCommand extends ConsoleCommand {
   @Option(
       names = "--secret",
       paramLabel = "FILE",
-      description = "Find a key by its hash as with --redact FILE, but hide nothing.")
+      description =
+          "Find a key by its hash as with --redact FILE, but hide nothing. Slim copies with hashed keys need their secret.")
   private Path secret;
 
   @Mixin private SchemaOptions schemas;
@@ -150,6 +151,10 @@ public final class KeyCommand extends ConsoleCommand {
   private TextLength detail;
   private UnreadFiles unread;
   private Optional<Salt> salt = Optional.empty();
+
+  /** Of --secret, or else of --redact. */
+  private Optional<Salt> keySecret = Optional.empty();
+
   private Redaction redaction = Redaction.NONE;
 
   public KeyCommand(Console console) {
@@ -199,7 +204,10 @@ public final class KeyCommand extends ConsoleCommand {
       return listsMisdirected
           ? listMisdirected(brokers, selection, inquiry)
           : trace(
-              brokers, selection, filter, new KeyQuestion(inquiry, forms, KeyArgument.text(key)));
+              brokers,
+              selection,
+              filter,
+              new KeyQuestion(inquiry, forms, KeyArgument.text(key), selection));
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
@@ -232,9 +240,21 @@ public final class KeyCommand extends ConsoleCommand {
       KeyQuestion question)
       throws IOException {
     if (!cluster.isGiven(spec.commandLine())) {
+      HashedKeys hashed =
+          HashedKeys.in(console.view(), brokers, selection, console.brokerNames(), key, keySecret);
       KeySearch found =
-          KeySearch.run(console.view(), brokers, selection, filter, limit, console.brokerNames());
-      question.followInFiles(brokers, selection, found);
+          KeySearch.run(
+              console.view(),
+              brokers,
+              selection,
+              hashed.addedTo(filter),
+              limit,
+              console.brokerNames());
+      Optional<String> refusal = hashed.refusalFor(found);
+      if (refusal.isPresent()) {
+        return refuse(refusal.get());
+      }
+      question.followInFiles(brokers, found);
       KeyDiagnosis diagnosis = question.diagnosis();
       question.compare(console, brokers, found, diagnosis);
       return tell(found, question, diagnosis);
@@ -320,10 +340,11 @@ public final class KeyCommand extends ConsoleCommand {
                           .map(facts -> AnswerWords.of(diagnosis, facts, Optional.empty())))
                   .toList();
       return write(
-          answers,
-          diagnosis,
-          search,
-          text -> renderer().render(total, diagnosis, search, limit, text));
+              answers,
+              diagnosis,
+              search,
+              text -> renderer().render(total, diagnosis, search, limit, text))
+          .code();
     }
   }
 
@@ -357,10 +378,15 @@ public final class KeyCommand extends ConsoleCommand {
     KeySearch search =
         KeySearch.joined(List.of(ofGiven, new KeySearch(List.of(), 0, List.of(), unseen)));
     return write(
-        () -> answers, diagnosis, search, text -> renderer().render(answers, search, limit, text));
+            () -> answers,
+            diagnosis,
+            search,
+            text -> renderer().render(answers, search, limit, text))
+        .and(question.status(answers, search))
+        .code();
   }
 
-  private int write(
+  private ExitStatus write(
       Supplier<List<Answer>> answers, KeyDiagnosis diagnosis, KeySearch search, Rendering asText) {
     search.failures().forEach(console::complain);
     boolean written =
@@ -381,14 +407,13 @@ public final class KeyCommand extends ConsoleCommand {
             () -> new MisdirectedScript(tool(), MisdirectionWords::of).of(diagnosis.answers()));
     return (written && search.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
         .and(statusOfReturningKeys(diagnosis))
-        .and(search.gaps().isEmpty() ? ExitStatus.CLEAN : ExitStatus.UNDETERMINED)
-        .code();
+        .and(search.gaps().isEmpty() ? ExitStatus.CLEAN : ExitStatus.UNDETERMINED);
   }
 
   private static ExitStatus statusOfReturningKeys(KeyDiagnosis diagnosis) {
     return diagnosis.answers().stream()
         .flatMap(answer -> answer.subject().returns().stream())
-        .map(each -> each.isOnlyPossible() ? ExitStatus.UNDETERMINED : ExitStatus.ERROR_FOUND)
+        .map(each -> each.isError() ? ExitStatus.ERROR_FOUND : ExitStatus.UNDETERMINED)
         .reduce(ExitStatus.CLEAN, ExitStatus::and);
   }
 
@@ -402,9 +427,9 @@ public final class KeyCommand extends ConsoleCommand {
   }
 
   private KeyFilter filter() {
+    keySecret = secret == null ? salt : Optional.of(read("--secret", secret));
     try {
-      return KeyArgument.parse(
-          key, secret == null ? salt : Optional.of(read("--secret", secret)), decoder);
+      return KeyArgument.parse(key, keySecret, decoder);
     } catch (IllegalArgumentException e) {
       throw problem(e.getMessage());
     }

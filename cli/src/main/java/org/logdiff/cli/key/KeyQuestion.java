@@ -19,6 +19,7 @@ import org.logdiff.analysis.command.key.KeyInquiry;
 import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
+import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.key.cause.Answer;
@@ -41,6 +42,7 @@ final class KeyQuestion {
   private final KeyInquiry inquiry;
   private final KeyForm.Reader forms;
   private final Optional<Bytes> typed;
+  private final PartitionSelection selection;
   private final Optional<LongerKeys> longer;
   private final Set<String> topicsWithKey = new HashSet<>();
   private Map<String, Assessment> compared = Map.of();
@@ -48,7 +50,12 @@ final class KeyQuestion {
   /**
    * @param typed the key, if it was given as text
    */
-  KeyQuestion(KeyInquiry inquiry, KeyForm.Reader forms, Optional<Bytes> typed) {
+  KeyQuestion(
+      KeyInquiry inquiry,
+      KeyForm.Reader forms,
+      Optional<Bytes> typed,
+      PartitionSelection selection) {
+    this.selection = selection;
     this.inquiry = inquiry;
     this.forms = forms;
     this.typed = typed;
@@ -57,7 +64,7 @@ final class KeyQuestion {
   }
 
   /** The tombstone may be in any partition of the key's topic, also in one that is not selected. */
-  void followInFiles(List<List<Path>> brokers, PartitionSelection selection, KeySearch found) {
+  void followInFiles(List<List<Path>> brokers, KeySearch found) {
     follow(
         brokers,
         partition ->
@@ -122,18 +129,47 @@ final class KeyQuestion {
               .toList();
     }
     // A group's reset comes before its ordinary keys, of which the screen has room for only a few.
-    return diagnosis.answers().stream()
-        .sorted(
-            Comparator.comparing(facts ->
-                facts.cause().compareTo(KeyCause.WRITTEN_AGAIN) >= 0
-                    && GroupOffsetWords.of(diagnosis, facts, search.histories()).isEmpty()))
-        .map(facts ->
-            withComparison(
-                GroupOffsetWords.of(diagnosis, facts, search.histories())
-                    .orElseGet(() -> AnswerWords.of(diagnosis, facts, typed)),
-                search,
-                keys))
-        .toList();
+    List<KeyAnswer> ordered =
+        diagnosis.answers().stream()
+            .sorted(
+                Comparator.comparing(facts ->
+                    facts.cause().compareTo(KeyCause.WRITTEN_AGAIN) >= 0
+                        && GroupOffsetWords.of(diagnosis, facts, search.histories()).isEmpty()))
+            .toList();
+    List<Answer> answers = new ArrayList<>();
+    for (KeyAnswer facts : ordered) {
+      Optional<KeyAnswer> asked = facts.onlyOf(selection::takes);
+      if (asked.isPresent()) {
+        answers.add(withComparison(inWords(diagnosis, asked.get(), search), search, keys));
+      }
+      Answer answer = inWords(diagnosis, facts, search);
+      answers.add(asked.isPresent() ? answer : withComparison(answer, search, keys));
+    }
+    return answers;
+  }
+
+  private Answer inWords(KeyDiagnosis diagnosis, KeyAnswer facts, KeySearch search) {
+    return GroupOffsetWords.of(diagnosis, facts, search.histories())
+        .orElseGet(() -> AnswerWords.of(diagnosis, facts, typed));
+  }
+
+  /**
+   * The comparison's status for the selected partitions in which a loss bears on the key. A fault
+   * of other keys does not count.
+   */
+  ExitStatus status(List<Answer> answers, KeySearch search) {
+    ExitStatus status = ExitStatus.CLEAN;
+    for (KeyHistory history : search.histories()) {
+      String name = history.partition();
+      if (answers.stream().anyMatch(answer -> answer.dependsOnLossIn(name))) {
+        status =
+            status.and(
+                assessment(name)
+                    .map(each -> ExitStatus.of(each.facts().verdict(), each.findings()))
+                    .orElse(ExitStatus.UNDETERMINED));
+      }
+    }
+    return status;
   }
 
   private Answer ofAbsentKey(KeyDiagnosis diagnosis, KeySearch search) {

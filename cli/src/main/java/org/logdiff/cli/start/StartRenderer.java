@@ -222,12 +222,12 @@ public final class StartRenderer {
         broker.findings().stream()
                 .anyMatch(each -> each.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN))
             || isRunning(broker, report);
-    return mayRun || broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))
-        ? Optional.empty()
-        : Optional.of(
-            broker.logDirs().stream().allMatch(StartReport.StartedLogDir::wasCleanShutdown)
-                ? "clean"
-                : "unclean");
+    if (mayRun || broker.logs().stream().allMatch(log -> log.directory().endsWith(METADATA))) {
+      return Optional.empty();
+    }
+    return broker.logDirs().stream().allMatch(StartReport.StartedLogDir::wasCleanShutdown)
+        ? Optional.of("clean")
+        : Optional.of("unclean").filter(any -> broker.hasCrashed());
   }
 
   private static List<PlacedFinding> placed(List<StartReport.ReplicaError> errors) {
@@ -257,7 +257,9 @@ public final class StartRenderer {
     Style style = Style.BAD;
     String verdict;
     if (broker.mustNotStart()) {
-      verdict = "DO NOT START." + causes.consequence();
+      verdict =
+          (broker.mustNotStartIfDown() ? "DO NOT START if the brokers are down." : "DO NOT START.")
+              + causes.consequence();
     } else if (!broker.replicaErrors().isEmpty() && isOnlyDamaged(broker, isOpen)) {
       verdict =
           "DAMAGED in "
@@ -473,7 +475,10 @@ public final class StartRenderer {
                   logDir.path()
                       + (logDir.wasCleanShutdown()
                           ? ": clean shutdown"
-                          : ": unclean shutdown, so its logs are recovered")
+                          : (broker.hasCrashed()
+                                  ? ": unclean shutdown"
+                                  : ": no clean shutdown marker")
+                              + ", so its logs are recovered")
                       + (logDir.goesOffline() ? "; it goes offline" : ""))
               .toList(),
           page);

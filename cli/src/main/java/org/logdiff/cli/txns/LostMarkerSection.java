@@ -11,6 +11,7 @@ import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.output.text.Page;
 
 /** The markers that replicas lack, in the words of the comparison. */
@@ -42,8 +43,17 @@ record LostMarkerSection(List<LostMarker> lost) {
           + Figures.count(lost.size(), "transaction marker")
           + ". ";
     }
+    if (lost.stream().noneMatch(each -> each.verdict() == Verdict.INCONSISTENT)) {
+      return "Undetermined: "
+          + Words.some(
+              lost.stream().map(LostMarker::replica).distinct().sorted().toList(), FindingGroup.FEW)
+          + " may lack "
+          + Figures.count(lost.size(), "transaction marker")
+          + ". ";
+    }
     List<LostMarker> proven =
         lost.stream()
+            .filter(each -> each.verdict() == Verdict.INCONSISTENT)
             .filter(each -> each.certainty().replica() == FindingCertainty.PROVEN)
             .toList();
     List<LostMarker> named = proven.isEmpty() ? lost : proven;

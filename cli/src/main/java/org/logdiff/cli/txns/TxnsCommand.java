@@ -72,8 +72,10 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:The transactions were listed, even if some are stuck.",
-      "2:Something that was asked for could not be done, or part of the log was unreadable."
+      "0:The transactions were listed. None hangs, and no marker is lost.",
+      "1:A marker is lost, or a transaction hangs.",
+      "2:Something that was asked for could not be done, or part of the log was unreadable.",
+      "3:It is not decided whether a replica has missed a marker."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -292,7 +294,7 @@ public final class TxnsCommand extends ConsoleCommand {
             brokers,
             each -> OpenTransactionResults.of(console.view(), each));
     SurveyReport report = result.report();
-    ExitStatus status = report.isIncomplete() ? ExitStatus.NOT_DONE : ExitStatus.CLEAN;
+    ExitStatus status = TxnsStatus.of(report);
     boolean written =
         FormOptions.writeTo(
             metrics,
@@ -320,7 +322,7 @@ public final class TxnsCommand extends ConsoleCommand {
                             detail,
                             listed(detail, SURVEYED_ON_SCREEN))
                         .render(result, filter(), text)));
-    return (written ? status : ExitStatus.NOT_DONE).code();
+    return status.and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
   }
 
   private int list(
@@ -344,7 +346,7 @@ public final class TxnsCommand extends ConsoleCommand {
       console.complain("not everything could be examined; what is listed may be wrong");
     }
     redaction.numbering(console.view(), List.of(request.directories()));
-    return ExitStatus.of(report).and(write(report, request, tool(redaction), detail)).code();
+    return TxnsStatus.of(report).and(write(report, request, tool(redaction), detail)).code();
   }
 
   private ExitStatus acrossPartitions(
@@ -381,7 +383,7 @@ public final class TxnsCommand extends ConsoleCommand {
                         detail,
                         listed(detail, WHOLE_ON_SCREEN))
                     .render(report, text));
-    return written && report.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE;
+    return TxnsStatus.of(report).and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE);
   }
 
   /** The result as it is shown, which may be redacted. */

@@ -124,8 +124,10 @@ class BrowsingTest {
 
   @Test
   void openTransactionsNeedNoPartition() {
-    assertTrue(out(STUCK, "txns --open").contains("the last stable offset is 2"));
-    assertTrue(out(STUCK, "cd kafka2; txns --open").contains("payments"));
+    Sessions.Result ofAll = Sessions.run(STUCK, "txns --open");
+    assertEquals(1, ofAll.status(), ofAll.err());
+    assertTrue(ofAll.out().contains("the last stable offset is 2"));
+    assertTrue(Sessions.run(STUCK, "cd kafka2; txns --open").out().contains("payments"));
   }
 
   @Test

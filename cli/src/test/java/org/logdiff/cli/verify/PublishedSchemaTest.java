@@ -324,7 +324,7 @@ class PublishedSchemaTest {
   void transactionsAcrossPartitionsFollowTheirSchema() throws IOException {
     TestConsole test = new TestConsole();
     assertEquals(
-        0,
+        1,
         Program.run(
             test.console,
             "txns",

@@ -8,14 +8,13 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.logdiff.analysis.evidence.replica.slim.KeyHashing;
 import org.logdiff.format.BigEndian;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SubstitutedBatch;
 
 /** What stands in a slim copy in place of values, and with a secret in place of keys and names. */
 record Hashes(Optional<UnaryOperator<byte[]>> secret) {
-  /** Two keys of one hash would be one key, so there must be none among billions. */
-  private static final int KEY_BYTES = 16;
 
   private static final Hasher64 PLAIN = Hashing.xxh3_64();
 
@@ -25,7 +24,7 @@ record Hashes(Optional<UnaryOperator<byte[]>> secret) {
 
   /** Tells secrets apart; null without one. */
   String secretCheck() {
-    return redacts() ? name("logdiff collect").substring(0, 16) : null;
+    return secret.map(KeyHashing::new).map(KeyHashing::secretCheck).orElse(null);
   }
 
   SubstitutedBatch.Substitute of(RecordCursor record) {
@@ -39,7 +38,7 @@ record Hashes(Optional<UnaryOperator<byte[]>> secret) {
 
   byte[] key(RecordCursor record) {
     byte[] key = SubstitutedBatch.keyOf(record);
-    return key == null || !redacts() ? key : Arrays.copyOf(secret.get().apply(key), KEY_BYTES);
+    return key == null || !redacts() ? key : new KeyHashing(secret.get()).of(key);
   }
 
   byte[] value(RecordCursor record) {
@@ -53,7 +52,7 @@ record Hashes(Optional<UnaryOperator<byte[]>> secret) {
     return secret
         .map(hash ->
             HexFormat.of()
-                .formatHex(hash.apply(name.getBytes(StandardCharsets.UTF_8)), 0, KEY_BYTES))
+                .formatHex(new KeyHashing(hash).of(name.getBytes(StandardCharsets.UTF_8))))
         .orElse(name);
   }
 

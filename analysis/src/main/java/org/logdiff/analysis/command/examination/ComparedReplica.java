@@ -2,23 +2,33 @@ package org.logdiff.analysis.command.examination;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Location;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 
 /** What the comparison of a partition says about one of its replicas. */
 public record ComparedReplica(PartitionReport partition, ReplicaSummary replica) {
+  /** The account of a log has the first two, and no election changes the records of given files. */
+  private static final Set<NotExamined.Cause> JUDGED_BY_COMMAND =
+      Set.of(
+          NotExamined.Cause.ABSENT_OFFSETS,
+          NotExamined.Cause.FILES_DISAGREE,
+          NotExamined.Cause.START_ORDER);
 
   /** All replicas of a partition. */
   public static Stream<ComparedReplica> allIn(PartitionReport partition) {
@@ -48,9 +58,30 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
 
   /** Whether the replicas differ in their keys or markers, and this one is not called correct. */
   public boolean isUnproven() {
-    return partition.findings().stream().anyMatch(ComparedReplica::isLossOfSome)
-        && Assessment.of(PartitionFacts.of(partition)).correct().stream()
-            .noneMatch(own -> own.name().equals(replica.name()));
+    return difference().isPresent() && !isCorrect();
+  }
+
+  private boolean isCorrect() {
+    return Assessment.of(PartitionFacts.of(partition)).correctNames().contains(replica.name());
+  }
+
+  /** The sentence of the first finding by which the replicas differ in their keys or markers. */
+  public Optional<String> difference() {
+    return partition.findings().stream()
+        .filter(each -> isLossOfSome(each) || each.kind() == FindingKind.DISPUTED_VALUE)
+        .findFirst()
+        .map(FindingCertainty::summaryOf);
+  }
+
+  /**
+   * What the comparison has left open about this replica or about all, so that no command that
+   * reads this replica is greener.
+   */
+  public List<NotExamined> openNotes() {
+    return partition.notExamined().stream()
+        .filter(note -> note.leavesVerdictOpen() && !JUDGED_BY_COMMAND.contains(note.cause()))
+        .filter(note -> note.replica() == null || note.replica().equals(replica.name()))
+        .toList();
   }
 
   private static boolean isLossOfSome(Finding finding) {
@@ -59,19 +90,27 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
         && !KindTable.lacksBeginning(finding);
   }
 
-  /**
-   * The finding that another replica has other records at the same offsets.
-   *
-   * @param countsTail whether committed records count that only this replica still has
-   */
-  public Optional<Finding> conflict(boolean countsTail) {
-    return findings()
-        .filter(finding -> finding.kind() == FindingKind.CONFLICTING_RECORD)
-        .filter(finding ->
-            countsTail
-                || finding.replica() == null
-                || finding.detail().divergence().is(DivergenceFacts.Type.ALTERED_RECORD))
-        .findFirst();
+  /** The finding that this replica has records which another one contradicts or will truncate. */
+  public Optional<Finding> conflict() {
+    return findings().filter(ComparedReplica::isConflict).findFirst();
+  }
+
+  /** The same about any replica, since this one lacks the records that only another has. */
+  public Optional<Finding> conflictOfAny() {
+    return conflict()
+        .or(() -> partition.findings().stream().filter(ComparedReplica::isConflict).findFirst())
+        .filter(any -> !isCorrect());
+  }
+
+  /** Whether the conflict is only that a later leader lacks the end of this replica. */
+  public boolean hasOnlyCopy() {
+    return Assessment.of(PartitionFacts.of(partition))
+        .names(ReplicaState.ONLY_COPY)
+        .contains(replica.name());
+  }
+
+  private static boolean isConflict(Finding finding) {
+    return finding.kind() == FindingKind.CONFLICTING_RECORD;
   }
 
   /** Such a loss is no reason to prefer another replica. */

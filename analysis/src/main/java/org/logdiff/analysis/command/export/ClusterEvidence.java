@@ -3,21 +3,28 @@ package org.logdiff.analysis.command.export;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
+import org.logdiff.analysis.diagnosis.compare.cluster.Witnesses;
+import org.logdiff.analysis.diagnosis.compare.coverage.LongOutages;
 import org.logdiff.analysis.diagnosis.invariant.ForeignLogs;
 import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.analysis.evidence.fetched.FetchedCluster;
 import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.replica.LogDir;
+import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.intake.Intake;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.PartitionDirectoryName;
 
@@ -29,6 +36,8 @@ final class ClusterEvidence {
   private final ForeignLogs foreign;
   private final Supplier<BrokerCopies> readCopies;
   private BrokerCopies copies;
+  private String witnessedTopic;
+  private Witnesses witnesses;
   private final Map<List<Path>, BrokerAccount> accounts = new HashMap<>();
 
   /**
@@ -72,6 +81,43 @@ final class ClusterEvidence {
         .filter(node -> copies.of(node).presence() == BrokerCopy.Presence.DOWN)
         .map(node -> new Broker("broker " + node, node))
         .toList();
+  }
+
+  /** See {@link LongOutages#hadOne}. The metadata log is read again only after some outage. */
+  boolean hadLongOutage(TopicPartition partition, Replica replica) {
+    boolean wasAway =
+        replica
+            .nodeId()
+            .filter(node ->
+                metadata.partition(partition).stream()
+                    .flatMap(history -> history.events().stream())
+                    .anyMatch(
+                        event -> event.replicas().contains(node) && !event.isr().contains(node)))
+            .isPresent();
+    return wasAway
+        && LongOutages.hadOne(
+            partition,
+            witnessesOf(replica.view(), partition.topic()).clusterOf(partition, null),
+            replica);
+  }
+
+  private Witnesses witnessesOf(EvidenceView view, String topic) {
+    if (!topic.equals(witnessedTopic)) {
+      Map<Path, String> unnamed = new LinkedHashMap<>();
+      allLogDirs.forEach(logDir -> unnamed.put(logDir, ""));
+      witnessedTopic = topic;
+      witnesses =
+          new Witnesses(
+              view,
+              unnamed,
+              Map.of(),
+              List.of(topic),
+              Set.of(),
+              config,
+              new FetchedCluster(List.of()),
+              1);
+    }
+    return witnesses;
   }
 
   GivenConfig config() {

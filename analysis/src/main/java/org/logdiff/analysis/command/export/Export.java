@@ -320,6 +320,9 @@ public final class Export implements Closeable {
               "left out, because the topic may still be compacted. If it is not, add --config cleanup.policy=delete",
               false));
     }
+    if (others.isEmpty()) {
+      given.noteOnOutage().ifPresent(notes::add);
+    }
     notes.addAll(pass.walk().doubts(false));
     notes.addAll(given.segments().contradictions());
     if (outcomes != null
@@ -388,6 +391,7 @@ public final class Export implements Closeable {
         new OffsetRange(
             Math.min(request.firstOffset(), pass.lastAskedOffset()), pass.lastAskedOffset()),
         pass.walk().dueOffset(),
+        pass.walk().innerGaps(),
         pass.holes(),
         leftOut);
   }

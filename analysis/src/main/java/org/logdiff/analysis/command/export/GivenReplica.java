@@ -17,6 +17,7 @@ import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.command.examination.ComparedReplica;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
+import org.logdiff.analysis.diagnosis.compare.coverage.LongOutages;
 import org.logdiff.analysis.diagnosis.invariant.Contradiction;
 import org.logdiff.analysis.diagnosis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.evidence.config.GivenConfig;
@@ -254,6 +255,27 @@ public final class GivenReplica implements Closeable {
     return compared.map(ComparedReplica::recordsElsewhere).orElse(List.of());
   }
 
+  /** The comparison's notes on a directory that is set aside are about its successor. */
+  public List<NotExamined> leftOpenByComparison() {
+    return compared.filter(any -> !isSetAside()).map(ComparedReplica::openNotes).orElse(List.of());
+  }
+
+  /** Without a second replica, only the metadata log can show that this one may be wrong. */
+  Optional<NotExamined> noteOnOutage() {
+    return compared.isEmpty()
+            && !isSetAside()
+            && partition().isPresent()
+            && cluster.hadLongOutage(partition().get(), replica())
+        ? Optional.of(
+            new NotExamined(
+                null,
+                "whether the exported records include deleted keys or aborted records",
+                LongOutages.inWords(List.of(replica().nodeId().orElseThrow()))
+                    + ". Only the other replicas can tell: give the log dirs of all brokers",
+                false))
+        : Optional.empty();
+  }
+
   /** Why no records should be taken from this replica. */
   public Optional<String> objection() {
     return compared
@@ -263,8 +285,17 @@ public final class GivenReplica implements Closeable {
 
   /** The {@link ReadSegments#balance}, with the gaps that the comparison shows to be compacted. */
   public Balance balance(
-      OffsetRange asked, long readToOffset, List<Hole> holes, List<Entry> leftOut) {
-    Balance balance = segments.balance(asked, readToOffset, holes, leftOut);
+      OffsetRange asked,
+      long readToOffset,
+      List<OffsetRange> innerGaps,
+      List<Hole> holes,
+      List<Entry> leftOut) {
+    // Where the replicas differ, the comparison says more than that a gap is unverified.
+    boolean isToldOtherwise =
+        mayBeCompacted() && compared.filter(ComparedReplica::isUnproven).isPresent();
+    Balance balance =
+        segments.balance(
+            asked, readToOffset, isToldOtherwise ? List.of() : innerGaps, holes, leftOut);
     return compared.map(own -> own.verified(balance)).orElse(balance);
   }
 

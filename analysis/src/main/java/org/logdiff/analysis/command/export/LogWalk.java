@@ -7,8 +7,10 @@ import java.util.Optional;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
 import org.logdiff.format.FormatLimits;
@@ -28,11 +30,15 @@ public final class LogWalk implements Piece.Source {
   /** To read past so many offsets costs no more than to look one up. */
   private static final long NEAR_OFFSETS = 1000;
 
+  /** A compacted log can have a gap after every batch. The last range covers all further ones. */
+  private static final int LISTED_GAPS = 100;
+
   private final GivenReplica given;
   private final List<Segment> segments;
   private final boolean decodesRecords;
   private final SegmentCursor spans = new SegmentCursor();
   private final RecordCursor records = new RecordCursor();
+  private final OffsetRanges innerGaps = OffsetRanges.coveringAll(LISTED_GAPS);
   private int segment = -1;
   private boolean isOpen;
   private long dueOffset;
@@ -131,6 +137,14 @@ public final class LogWalk implements Piece.Source {
   /** The offset after the last batch or hole so far, or the base offset of an empty segment. */
   long dueOffset() {
     return dueOffset;
+  }
+
+  /**
+   * The offsets so far that no batch of their segment has. Once a cleaner has merged the neighbours
+   * of a lost segment, this is all that is left of the loss.
+   */
+  public List<OffsetRange> innerGaps() {
+    return innerGaps.toList();
   }
 
   /** Of the last batch, in its file. */
@@ -340,9 +354,21 @@ public final class LogWalk implements Piece.Source {
     if (trouble != null) {
       next = close(batch.firstOffset(), true);
       pending = batch;
+    } else {
+      noteGapBefore(batch);
     }
     dueOffset = batch.lastOffset() + 1;
     return next;
+  }
+
+  private void noteGapBefore(IntactBatch batch) {
+    long from =
+        Math.max(
+            Math.max(dueOffset, segments.get(segment).baseOffset()),
+            given.replica().logStartOffset());
+    if (from < batch.firstOffset()) {
+      innerGaps.add(from, batch.firstOffset() - 1);
+    }
   }
 
   private Piece end() {

@@ -258,15 +258,31 @@ public final class ReadSegments {
    *
    * @param asked the offsets that the command was asked for
    * @param readToOffset after the last batch or hole that the command has reached
+   * @param innerGaps see {@link LogWalk#innerGaps}
    * @param holes that remain
    * @param leftOut the entries of {@link #leftOut} as the command judges them
    */
-  Balance balance(OffsetRange asked, long readToOffset, List<Hole> holes, List<Entry> leftOut) {
+  Balance balance(
+      OffsetRange asked,
+      long readToOffset,
+      List<OffsetRange> innerGaps,
+      List<Hole> holes,
+      List<Entry> leftOut) {
     List<Entry> absent = new ArrayList<>(leftOut);
     holes.forEach(hole -> hole.entry(stored.directory()).ifPresent(absent::add));
     account.entries().stream()
         .filter(entry -> entry.status() == Reason.Status.UNVERIFIED && !isOfDamage(entry))
         .filter(entry -> missingIn(entry.offsets().first(), entry.offsets().last()).isEmpty())
+        .filter(entry -> entry.touches(asked.first(), asked.last()))
+        .forEach(absent::add);
+    innerGaps.stream()
+        .map(gap ->
+            new Entry(
+                gap,
+                Location.NOWHERE,
+                stored.directory(),
+                Reason.PERHAPS_COMPACTED,
+                "a log cleaner has written their segment"))
         .filter(entry -> entry.touches(asked.first(), asked.last()))
         .forEach(absent::add);
     long start = replica.logStartOffset();

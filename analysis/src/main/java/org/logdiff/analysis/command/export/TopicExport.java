@@ -121,8 +121,10 @@ public final class TopicExport {
       }
       best = withoutKnownLoss(opened);
       Optional<String> conflict =
-          best.given().compared().flatMap(own -> own.conflict(false)).map(Finding::summary);
+          best.given().compared().flatMap(ComparedReplica::conflictOfAny).map(Finding::summary);
       if (conflict.isPresent()) {
+        // The export of the only copy lacks nothing, and is the way to save those records.
+        boolean mayLackRecords = !best.given().compared().orElseThrow().hasOnlyCopy();
         best.notes()
             .add(
                 new NotExamined(
@@ -130,9 +132,10 @@ public final class TopicExport {
                     "which replica has the right records",
                     conflict.get()
                         + ". Compare the replicas with logdiff before you produce the records",
-                    true));
+                    mayLackRecords));
       }
       noteRecordsElsewhere(best);
+      best.notes().addAll(best.given().leftOpenByComparison());
       for (String why : unreadable) {
         best.notes().add(new NotExamined(null, "another replica, which may have more", why, true));
       }
@@ -247,7 +250,11 @@ public final class TopicExport {
                 null,
                 "which replica has the right records",
                 (!unblamed.isEmpty()
-                        ? "the replicas differ, and the files do not prove that the exported one is correct"
+                        ? "the files do not prove that the exported replica is correct, and "
+                            + best.given()
+                                .compared()
+                                .flatMap(ComparedReplica::difference)
+                                .orElseThrow()
                         : objections.isEmpty() ? "each lacks a segment" : Words.and(objections))
                     + ". Compare the replicas with logdiff before you produce the records",
                 true));

@@ -57,7 +57,7 @@ final class DeletionJudge {
   }
 
   /** Empty if the key has only a tombstone that never counted. */
-  private static Optional<KeyAnswer> answer(TopicFacts topic, List<StoredKey> all) {
+  static Optional<KeyAnswer> answer(TopicFacts topic, List<StoredKey> all) {
     Optional<StoredKey> disputed = all.stream().filter(StoredKey::replicasDiffer).findFirst();
     if (disputed.isPresent()) {
       return Optional.of(

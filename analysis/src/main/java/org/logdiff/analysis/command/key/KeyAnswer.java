@@ -2,6 +2,8 @@ package org.logdiff.analysis.command.key;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.logdiff.analysis.inspect.Explained.Outcome;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
@@ -32,6 +34,16 @@ public record KeyAnswer(
     SAME_TIMESTAMP,
     KEY_NOT_DECODED,
     NO_PARTITIONER_FITS
+  }
+
+  /** The answer for some partitions alone; empty if this one is about them, or they have none. */
+  public Optional<KeyAnswer> onlyOf(Predicate<TopicPartition> isAsked) {
+    return Stream.concat(Stream.of(subject), misdirected.stream())
+            .map(StoredKey::partition)
+            .anyMatch(isAsked)
+        ? Optional.empty()
+        : DeletionJudge.answer(
+            topic, all.stream().filter(each -> isAsked.test(each.partition())).toList());
   }
 
   /** The stored keys that have a value. */

@@ -87,7 +87,7 @@ public final class KeyInquiry {
           if (topicsWithKey.contains(partition.topic()) || search.mayBeCompacted()) {
             search.search(
                 partition,
-                sources,
+                sources.stream().map(witnesses.copies()::settled).toList(),
                 aliases,
                 key -> everyKey.accept(partition, key),
                 witnesses.clusterOf(partition, null, sources));

@@ -12,14 +12,20 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
+import org.logdiff.analysis.diagnosis.cleaner.outliving.OutlivingFinding;
 import org.logdiff.analysis.diagnosis.cleaner.outliving.PassedTombstones;
 import org.logdiff.analysis.diagnosis.transaction.InheritedTransactions;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
+import org.logdiff.analysis.evidence.replica.key.PagePool;
 import org.logdiff.analysis.evidence.replica.walk.BatchWalk;
 import org.logdiff.analysis.evidence.replica.walk.MarkerReader;
 import org.logdiff.analysis.inspect.Explained.Outcome;
+import org.logdiff.analysis.report.Confidence;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.Bytes;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.internal.OffsetCommitRecord;
@@ -29,6 +35,8 @@ import org.logdiff.format.message.InternalTopic;
 final class ReplicaScan implements BatchWalk.Visitor {
   /** A longer value is not searched for a null. */
   private static final int LONGEST_NULL_BYTES = 4096;
+
+  private static final long KEY_MEMORY_BYTES = 32 << 20;
 
   /** The wanted records of an open transaction. */
   private record Transaction(long firstOffset, List<Map.Entry<KeyTrace, Write>> writes) {}
@@ -176,17 +184,31 @@ final class ReplicaScan implements BatchWalk.Visitor {
   }
 
   /** After {@link #finish}, while the replica is open. */
-  void noteReturningKeys(PassedTombstones passed) throws IOException {
-    for (KeyTrace trace : traces.values()) {
+  void noteReturningKeys(PassedTombstones passed, TopicPartition partition) throws IOException {
+    List<KeyTrace> returning =
+        traces.values().stream()
+            .filter(trace ->
+                trace.value != null
+                    && trace.latest().isTombstone()
+                    && passed.mayInclude(trace.latest().offset()))
+            .toList();
+    // One key that proves the fault also ends the doubt about the others, so the finding of check
+    // decides.
+    Optional<Finding> finding =
+        returning.isEmpty()
+            ? Optional.empty()
+            : new OutlivingFinding(passed, Optional.empty())
+                .find(partition.toString(), null, new PagePool(KEY_MEMORY_BYTES));
+    for (KeyTrace trace : returning) {
       Write last = trace.latest();
-      if (trace.value != null && last.isTombstone() && passed.mayInclude(last.offset())) {
-        trace.comesBack =
-            new StoredKey.Return(
-                replica.name(),
-                passed.expiry(last.deleteHorizonMs()),
-                passed.mayBeOfTornCopy(last.offset(), last.timestampMs(), last.deleteHorizonMs())
-                    || passed.mayRetentionComeFirst());
-      }
+      Optional<Finding> own =
+          finding.filter(any -> passed.includes(last.offset(), last.deleteHorizonMs().isPresent()));
+      trace.comesBack =
+          new StoredKey.Return(
+              replica.name(),
+              passed.expiry(last.deleteHorizonMs()),
+              own.filter(each -> each.confidence() == Confidence.DERIVED).isEmpty(),
+              own.filter(each -> each.severity() == Severity.ERROR).isPresent());
     }
   }
 

@@ -54,8 +54,9 @@ public record StoredKey(
   /**
    * @param when the end of a sentence
    * @param isOnlyPossible whether the copy may be torn, or retention may delete the value first
+   * @param isError whether {@code check} has an error for it
    */
-  public record Return(String replica, String when, boolean isOnlyPossible) {}
+  public record Return(String replica, String when, boolean isOnlyPossible, boolean isError) {}
 
   static StoredKey of(
       TopicPartition partition, KeyForm key, List<ReplicaScan> scans, Optional<ShortIsr> shortIsr) {

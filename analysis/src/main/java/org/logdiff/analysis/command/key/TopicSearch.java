@@ -125,7 +125,7 @@ final class TopicSearch {
                   });
           boolean isReadable = walk(source, replica, scan);
           scan.finish();
-          scan.noteReturningKeys(new PassedTombstones(replica, configuration));
+          scan.noteReturningKeys(new PassedTombstones(replica, configuration), partition);
           scans.put(source, scan);
           identify(source);
           explain(scan, isReadable, others(source, sources), obstacles, laterRetention);

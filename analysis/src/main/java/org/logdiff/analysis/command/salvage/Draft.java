@@ -13,6 +13,7 @@ import org.logdiff.analysis.command.export.OtherReplica;
 import org.logdiff.analysis.command.export.Piece;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
 
 /** What a salvaged log would be with some replicas to fill its holes; nothing is written yet. */
 final class Draft {
@@ -24,6 +25,7 @@ final class Draft {
   final List<Hole> holes = new ArrayList<>();
   final OffsetRanges lost = OffsetRanges.firstOf(Integer.MAX_VALUE);
   final List<NotExamined> doubts;
+  final List<OffsetRange> innerGaps;
 
   /** The offset after the last batch or hole. */
   long endOffset;
@@ -41,6 +43,7 @@ final class Draft {
     Piece.Source log = filled(own).notingLosses(lost);
     outcomes = LogOutcomes.of(given, () -> noted(log.next()), markers, mustEndAll);
     epochs.end();
+    innerGaps = own.innerGaps();
     doubts = own.doubts(!given.segments().isBeyondAllCommitted(endOffset));
   }
 

@@ -273,6 +273,7 @@ public final class Salvage {
 
   /** A loss that leaves no hole may be a segment that is gone without a trace. */
   private void noteDisagreement() {
+    notes.addAll(given.leftOpenByComparison());
     given
         .objection()
         .or(() -> differences.values().stream().findFirst())
@@ -281,6 +282,17 @@ public final class Salvage {
                 .compared()
                 .filter(ComparedReplica::lacksMarkerLikeAllOthers)
                 .map(any -> "all replicas lack a transaction's marker"))
+        .or(() ->
+            given
+                .compared()
+                .filter(own -> given.mayBeCompacted() && own.isUnproven())
+                .flatMap(ComparedReplica::difference)
+                .map(why -> "the comparison of the replicas finds that " + why))
+        .or(() ->
+            given
+                .compared()
+                .flatMap(ComparedReplica::conflictOfAny)
+                .map(each -> "the comparison of the replicas finds that " + each.summary()))
         .ifPresent(why ->
             notes.add(
                 new NotExamined(
@@ -424,7 +436,12 @@ public final class Salvage {
         writer.keptRecords,
         writer.kept.toList(),
         holes,
-        given.balance(new OffsetRange(0, Long.MAX_VALUE - 1), writer.endOffset, holes, omissions()),
+        given.balance(
+            new OffsetRange(0, Long.MAX_VALUE - 1),
+            writer.endOffset,
+            draft.innerGaps,
+            holes,
+            omissions()),
         given.mayBeCompacted(),
         draft.outcomes.hasTransactions(),
         filled,
@@ -509,7 +526,7 @@ public final class Salvage {
     }
     given
         .compared()
-        .flatMap(own -> own.conflict(true))
+        .flatMap(ComparedReplica::conflict)
         .map(Finding::summary)
         .filter(any -> !destination.isNewTopic() && !given.isSetAside())
         .ifPresent(conflict ->

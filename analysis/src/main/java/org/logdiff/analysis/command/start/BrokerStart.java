@@ -385,7 +385,8 @@ final class BrokerStart {
         served.errors(),
         balances,
         absent,
-        elections.unchecked());
+        elections.unchecked(),
+        running.copy().state() == BrokerCopy.State.CRASHED);
   }
 
   private boolean hasSettled(LoadedLog log) {

@@ -7,6 +7,7 @@ import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Conclusion;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
 import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.MetadataCopy;
@@ -61,6 +62,7 @@ public record StartReport(
    *     it does not serve the others
    * @param absent the partitions that are assigned to it, and for which it creates an empty log
    * @param uncheckedElections the partitions whose election cannot be judged without more files
+   * @param hasCrashed whether that is known; a running broker has no clean shutdown marker either
    */
   public record StartedBroker(
       String name,
@@ -71,7 +73,8 @@ public record StartReport(
       List<ReplicaError> replicaErrors,
       List<Balance> balances,
       List<TopicPartition> absent,
-      List<TopicPartition> uncheckedElections) {
+      List<TopicPartition> uncheckedElections,
+      boolean hasCrashed) {
     public StartedBroker {
       logDirs = List.copyOf(logDirs);
       logs = List.copyOf(logs);
@@ -102,7 +105,8 @@ public record StartReport(
                       entry.status().isOpen() ? entry.judged(Reason.Status.ACCEPTED) : entry))
               .toList(),
           absent,
-          uncheckedElections);
+          uncheckedElections,
+          hasCrashed);
     }
 
     /**
@@ -121,6 +125,16 @@ public record StartReport(
     /** Whether the start itself does harm, or fails. */
     public boolean mustNotStart() {
       return findings.stream().anyMatch(finding -> finding.kind().severity() == Severity.ERROR);
+    }
+
+    /**
+     * Whether it must not start after a crash, and its files also fit the copy of a running broker.
+     */
+    public boolean mustNotStartIfDown() {
+      return mustNotStart()
+          && findings.stream()
+              .filter(finding -> finding.kind().severity() == Severity.ERROR)
+              .allMatch(finding -> finding.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN));
     }
   }
 
@@ -142,12 +156,15 @@ public record StartReport(
             brokers.stream().flatMap(broker -> broker.balances().stream()).toList(),
             notExamined,
             brokers.stream()
-                .anyMatch(broker -> broker.mustNotStart() || !broker.replicaErrors().isEmpty()));
+                .anyMatch(broker ->
+                    (broker.mustNotStart() && !broker.mustNotStartIfDown())
+                        || !broker.replicaErrors().isEmpty()));
     if (conclusion.hasError()) {
       return Answer.NOT_SAFE;
     }
     return conclusion.isGreen()
             && failures.isEmpty()
+            && brokers.stream().noneMatch(StartedBroker::mustNotStart)
             && brokers.stream().noneMatch(StartedBroker::hasUnaccountedRecords)
         ? Answer.SAFE
         : Answer.UNDETERMINED;

@@ -2,11 +2,14 @@ package org.logdiff.cli.key.cause;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.command.key.KeyAnswer;
+import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 
 /** An answer in whole sentences, for the text and the JSON alike. */
@@ -16,6 +19,7 @@ public final class Answer {
   private final List<String> details = new ArrayList<>();
   private final List<Step> advice = new ArrayList<>();
   private final Map<String, List<AffectedTransaction>> affected = new HashMap<>();
+  private final Set<String> faulty = new HashSet<>();
   private String summary = "";
   private Optional<ByteDifference> difference = Optional.empty();
 
@@ -76,6 +80,21 @@ public final class Answer {
   /** The transactions of the key's records in a partition whose marker is lost. */
   public List<AffectedTransaction> affectedIn(String partition) {
     return affected.getOrDefault(partition, List.of());
+  }
+
+  /** Notes that a finding of the comparison decides what consumers get for the key. */
+  void restsOnFindingIn(String partition) {
+    faulty.add(partition);
+  }
+
+  /** Whether the replicas of a partition differ on the key, or a finding there decides it. */
+  public boolean dependsOnLossIn(String partition) {
+    return faulty.contains(partition)
+        || facts
+            .filter(each ->
+                each.cause() == KeyCause.REPLICAS_DIFFER
+                    && each.subject().partition().toString().equals(partition))
+            .isPresent();
   }
 
   void show(ByteDifference bytes) {

@@ -229,6 +229,7 @@ public final class ComparisonWords {
   }
 
   static void adviseOnlyPlan(Answer answer, String partition) {
+    answer.restsOnFindingIn(partition);
     answer.advice().clear();
     answer.advise(
         "Follow the plan of the comparison, and then look at the key again:",

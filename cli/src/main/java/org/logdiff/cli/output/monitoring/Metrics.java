@@ -300,7 +300,8 @@ public final class Metrics {
         "exit_status",
         switch (prefix) {
           case "logdiff_" -> "0 consistent, 1 an error was found, 2 not done, 3 undetermined.";
-          case "logdiff_txns_" -> "0 answered, 2 not done or answered in part.";
+          case "logdiff_txns_" ->
+              "0 OK, 1 an error was found, 2 not done or answered in part, 3 undetermined.";
           case "logdiff_usage_" -> "0 answered, 2 not done, 3 answered in part.";
           default -> "0 OK, 1 an error was found, 2 not done, 3 undetermined.";
         },

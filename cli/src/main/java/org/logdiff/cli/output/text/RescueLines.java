@@ -87,10 +87,13 @@ public final class RescueLines {
   public void unverified(Balance balance, String remedy) throws IOException {
     List<OffsetRange> gaps = balance.unverifiedGaps();
     if (!gaps.isEmpty()) {
-      say(
-          true,
-          "No segment has %s. That looks like compaction, but so would a lost segment. %s"
-              .formatted(offsets(gaps), remedy));
+      String where =
+          gaps.size() <= LISTED
+              ? "No segment has " + offsets(gaps)
+              : "The log has gaps in "
+                  + offsets(
+                      List.of(new OffsetRange(gaps.getFirst().first(), gaps.getLast().last())));
+      say(true, where + ". That looks like compaction, but so would a lost segment. " + remedy);
     }
   }
 

@@ -324,7 +324,7 @@ class DecodingCommandsTest {
 
   @Test
   void keyShowsTheHistoryDecoded() {
-    String history = out(0, "key", KEY, cluster, "-t", "orders", "-k", "--show-values");
+    String history = out(1, "key", KEY, cluster, "-t", "orders", "-k", "--show-values");
     assertHas(
         history, KEY + " (9 bytes, Avro, schema id 3)", KEY + " (4 bytes, Avro, schema GUID ");
     assertEquals(2, count(history, VALUE));
@@ -359,9 +359,10 @@ class DecodingCommandsTest {
             "find header __key_schema_id",
             "inspect --offsets 0",
             "key /eu/")) {
+      int status = commands.startsWith("key ") ? 1 : 0;
       assertHas(
-          out(0, "shell", cluster, "-k", "--show-values", "-c", start + commands), KEY, VALUE);
-      String hidden = out(0, "shell", cluster, "-c", start + commands);
+          out(status, "shell", cluster, "-k", "--show-values", "-c", start + commands), KEY, VALUE);
+      String hidden = out(status, "shell", cluster, "-c", start + commands);
       assertFalse(hidden.contains("region") || hidden.contains("customer"), hidden);
     }
     assertHas(out(0, "shell", cluster, "-k", "-c", start + "goto 0; around"), "{\"region\"");
@@ -420,7 +421,7 @@ class DecodingCommandsTest {
       String all =
           out(1, cluster, "-p", "orders-0", "--verbose", "--report", page, shown)
               + PageSource.read(page)
-              + out(0, "key", "/\"eu\"/", cluster, "-t", "orders", shown)
+              + out(1, "key", "/\"eu\"/", cluster, "-t", "orders", shown)
               + out(0, "inspect", cluster, "-p", "orders-0", "--grep", "DE", shown)
               + out(0, "inspect", cluster, "-p", "orders-0", "--long", shown)
               + out(0, "inspect", cluster, "-p", "orders-0", "-j", "-", shown);
@@ -452,7 +453,7 @@ class DecodingCommandsTest {
         keys
             + Files.readString(json)
             + Files.readString(script)
-            + out(0, "key", "/eu/", cluster, "-k", "--show-values", "-j", "-");
+            + out(1, "key", "/eu/", cluster, "-k", "--show-values", "-j", "-");
     assertFalse(all.contains("region") || all.contains("country"), all);
     run(0, "verify-evidence", json, cluster);
   }

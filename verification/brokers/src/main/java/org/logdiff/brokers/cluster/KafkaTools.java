@@ -226,4 +226,11 @@ public final class KafkaTools {
   public String run(String command) throws IOException, InterruptedException {
     return start(command).ends(0, "");
   }
+
+  /**
+   * A plan asks {@code txns} about a transaction that hangs, so status 1 is the expected answer.
+   */
+  public static String allowingHang(String printed) {
+    return printed.contains("logdiff txns ") ? printed + " || test $? = 1" : printed;
+  }
 }

@@ -323,10 +323,10 @@ public final class AbortTrial implements AutoCloseable {
     consume("pay", 6);
     long producerId = admin.describeTransactions(List.of(id)).description(id).get().producerId();
     StrayBatch.write(first, "pay", producerId, 3, System.currentTimeMillis());
-    JsonNode live = txns(0, "--bootstrap-server", first.address, "-t", "pay");
+    JsonNode live = txns(1, "--bootstrap-server", first.address, "-t", "pay");
     expect(live, "does-not-help", true);
     require(live.findValuesAsText("reason").equals(List.of("late-data")), live.toString());
-    JsonNode files = txns(0, first.logDir.toString(), "-t", "pay");
+    JsonNode files = txns(1, first.logDir.toString(), "-t", "pay");
     require(files.findValue("outcome").isNull(), "the files say " + files);
     carryOut(live);
     // The late batch has taken the producer's next sequence number.
@@ -379,7 +379,11 @@ public final class AbortTrial implements AutoCloseable {
   /** Runs every command as printed. Status 2 is logdiff's answer while evidence is missing. */
   private void carryOut(JsonNode report) throws Exception {
     for (String command : commands(report)) {
-      tools.run(command + (command.startsWith("logdiff") ? " || test $? = 2" : ""));
+      tools.run(
+          command
+              + (command.startsWith("logdiff txns")
+                  ? " || test $? -le 2"
+                  : command.startsWith("logdiff") ? " || test $? = 2" : ""));
     }
   }
 

@@ -241,7 +241,7 @@ public final class CommitTrial {
         if (type.endsWith("-transaction") || type.equals("save-open-records")) {
           for (JsonNode commands : action.findValues("commands")) {
             for (JsonNode command : commands) {
-              tools.run(command.asText());
+              tools.run(KafkaTools.allowingHang(command.asText()));
             }
           }
         }

@@ -215,7 +215,7 @@ public final class LargeClusterTrial {
     LogdiffRun key = onTenth("key", "key", "ghost");
     check(
         "key shows the replicas side by side",
-        key.status() == 0 && key.text().contains("broker 2"));
+        key.status() == 3 && key.text().contains("broker 2"));
     Path slim = volume.resolve("slim");
     try {
       onTenth(

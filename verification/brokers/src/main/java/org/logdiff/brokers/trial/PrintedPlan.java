@@ -188,7 +188,7 @@ final class PrintedPlan {
       int status = start(command).status();
       expect(true, status == 1 || status == 3, "whether the save has found differences");
     } else {
-      start(command).ends(0, "");
+      start(KafkaTools.allowingHang(command)).ends(0, "");
     }
   }
 

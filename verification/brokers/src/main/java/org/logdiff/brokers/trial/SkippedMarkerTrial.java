@@ -77,7 +77,7 @@ public final class SkippedMarkerTrial {
     tools.set("BACKUP_DIR", backup.toString());
     for (JsonNode commands : run.json().at("/plan/steps").findValues("commands")) {
       for (JsonNode command : commands) {
-        String said = tools.run(command.asText());
+        String said = tools.run(KafkaTools.allowingHang(command.asText()));
         if (command.asText().startsWith("logdiff txns")) {
           expect(true, said.contains("--start-offset 2"), "whether the same abort is in " + said);
         }

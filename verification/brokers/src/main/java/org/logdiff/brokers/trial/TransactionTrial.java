@@ -256,7 +256,8 @@ public final class TransactionTrial implements AutoCloseable {
     List<String> arguments = new ArrayList<>(List.of("txns", "--json", name + ".json"));
     arguments.addAll(List.of(words));
     LogdiffRun run = LogdiffRun.of(work, name, "-XX:TieredStopAtLevel=1", arguments);
-    require(run.status() == 0, run.text());
+    boolean hangs = run.json().findValuesAsText("waiting").contains("does-not-help");
+    require(run.status() == (hangs ? 1 : 0), run.text());
     return run;
   }
 

@@ -241,7 +241,7 @@ public final class WrongOutcomesTrial implements AutoCloseable {
   private void runCommands(List<JsonNode> lists) throws Exception {
     for (JsonNode commands : lists) {
       for (JsonNode command : commands) {
-        tools.run(command.asText());
+        tools.run(KafkaTools.allowingHang(command.asText()));
       }
     }
   }

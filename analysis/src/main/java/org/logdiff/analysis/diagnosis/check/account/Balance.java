@@ -2,6 +2,7 @@ package org.logdiff.analysis.diagnosis.check.account;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -87,6 +88,7 @@ public record Balance(
     return absent.stream()
         .filter(entry -> entry.status() == Reason.Status.UNVERIFIED)
         .map(Entry::offsets)
+        .sorted(Comparator.comparingLong(OffsetRange::first))
         .toList();
   }
 

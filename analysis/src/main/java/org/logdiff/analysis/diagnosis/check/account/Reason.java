@@ -9,9 +9,9 @@ public enum Reason {
   SUPERSEDED(Status.DISCARDED),
   /** Retention or DeleteRecords has moved the log start offset past them. */
   EXPIRED(Status.DISCARDED),
-  /** A gap between segments, and the comparison shows that no key's latest record was there. */
+  /** A gap, and the comparison shows that no key's latest record was there. */
   COMPACTED(Status.DISCARDED),
-  /** A gap between segments that a cleaner can have left. A lost segment would look the same. */
+  /** A gap that a cleaner can have left. A lost segment would look the same. */
   PERHAPS_COMPACTED(Status.UNVERIFIED),
   REASSIGNED(Status.DISCARDED),
   TOPIC_DELETED(Status.DISCARDED),

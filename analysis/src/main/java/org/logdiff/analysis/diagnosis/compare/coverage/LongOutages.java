@@ -35,6 +35,26 @@ public final class LongOutages {
         .toList();
   }
 
+  /**
+   * Whether a given replica has itself come back from such an outage. One that is still away is
+   * only old.
+   */
+  public static boolean hadOne(TopicPartition partition, ClusterWord cluster, Replica replica) {
+    Placement placement = cluster.placement(partition);
+    return cluster.policy() != ClusterWord.Policy.NEVER_COMPACTED
+        && !wasNeverCleaned(replica, cluster)
+        && placement.replicas().size() > 1
+        && replica
+            .nodeId()
+            .filter(node ->
+                hasLongOne(
+                    cluster.absences(node).stream().filter(ClusterWord.Absence::isOver).toList(),
+                    cluster,
+                    placement,
+                    List.of(replica)))
+            .isPresent();
+  }
+
   /** A clause about some of those brokers. */
   public static String inWords(List<Integer> nodes) {
     return (nodes.size() == 1 ? "broker " : "brokers ")

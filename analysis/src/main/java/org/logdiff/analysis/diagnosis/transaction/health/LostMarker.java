@@ -7,12 +7,14 @@ import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.MarkerCertainty;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Verdict;
 
 /**
  * An {@link AffectedTransaction} on one replica, without its findings, for the reports of {@code
@@ -27,6 +29,7 @@ import org.logdiff.analysis.report.OffsetRange;
  * @param summary the sentence of the finding
  * @param effect a clause; null unless all replicas lack the marker
  * @param cause a sentence; likewise
+ * @param verdict what the finding makes of the comparison's verdict
  */
 public record LostMarker(
     String partition,
@@ -40,7 +43,8 @@ public record LostMarker(
     OffsetRange offsets,
     String summary,
     String effect,
-    String cause) {
+    String cause,
+    Verdict verdict) {
 
   /** Empty if the finding is about no lost marker. */
   public static Stream<LostMarker> of(Finding finding, Assessment partition) {
@@ -67,7 +71,8 @@ public record LostMarker(
         transaction.markerOffsets().orElse(null),
         FindingCertainty.summaryOf(finding),
         isOnAll ? finding.effects().get(0).statement() : null,
-        isOnAll ? LostOnAllFindings.causeOf(finding) : null);
+        isOnAll ? LostOnAllFindings.causeOf(finding) : null,
+        isOnAll ? Verdict.INCONSISTENT : KindTable.of(finding).verdict());
   }
 
   /**
@@ -92,7 +97,8 @@ public record LostMarker(
                 null,
                 loss.summary(),
                 loss.effect(),
-                loss.cause()));
+                loss.cause(),
+                Verdict.INCONSISTENT));
   }
 
   private static Lack lackOf(LostOnAll loss) {

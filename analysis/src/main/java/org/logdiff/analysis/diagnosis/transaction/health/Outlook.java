@@ -122,6 +122,13 @@ public record Outlook(
     return waiting().compareTo(Waiting.OVERDUE) <= 0;
   }
 
+  /** Whether it is stuck by a fault, and not by two-phase commit or for lack of replicas. */
+  public boolean hangs() {
+    return waiting() == Waiting.DOES_NOT_HELP
+        && reason != Reason.NO_TIMEOUT
+        && reason != Reason.BELOW_MIN_ISR;
+  }
+
   /**
    * Whether the coordinator has the transaction, and only needs more replicas in sync to end it.
    */

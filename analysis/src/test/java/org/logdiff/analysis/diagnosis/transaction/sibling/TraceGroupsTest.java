@@ -18,6 +18,7 @@ import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.format.TopicPartition;
@@ -93,7 +94,8 @@ class TraceGroupsTest {
               null,
               "",
               "",
-              ""));
+              "",
+              Verdict.INCONSISTENT));
     }
     List<WholeTransaction> all =
         new TraceGroups(1, lost, partition -> sequence, -1).of(traces, Integer.MAX_VALUE);

@@ -42,7 +42,7 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
     }
     if (startsRunningBroker() && asksWhetherRunning() && firstStepIs("check-brokers-are-down")) {
       // A power failure leaves the same files, and that step ends the plan.
-      return hasUnconditionalError() ? List.of("states a loss") : List.of();
+      return status == 1 || hasUnconditionalError() ? List.of("states a loss") : List.of();
     }
     List<String> faults = new ArrayList<>();
     if (json.findValuesAsText("severity").contains("error")
@@ -159,7 +159,7 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
   }
 
   private boolean mayStayOpen() {
-    return status == (command().equals("txns") ? 2 : 3)
+    return (status == 3 || (status == 2 && command().equals("txns")))
         && !json.isMissingNode()
         && (evidence.truth() == Evidence.Truth.INCOMPLETE
             || evidence.truth() == Evidence.Truth.UNRECORDED_CHANGE

@@ -68,7 +68,9 @@ record MarkerRepair(Answers answers, Copy copy) {
         String type = action.path("type").asText();
         if (Said.MARKER_STEPS.containsKey(type) || SAVES.contains(type)) {
           for (String command : Questions.commands(action)) {
-            String said = tools.run("{ " + command + "; } || echo \"ended with $?\"");
+            String said =
+                tools.run(
+                    "{ " + KafkaTools.allowingHang(command) + "; } || echo \"ended with $?\"");
             // txns ends with status 2 if it has a doubt about any transaction of its partitions.
             // The step asks only whether the new plan still has the abort.
             boolean isListed =
