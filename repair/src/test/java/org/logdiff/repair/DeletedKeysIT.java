@@ -146,6 +146,7 @@ class DeletedKeysIT {
     String script = folder.resolve("remedy.sh").toString();
     assertSays("behind in", 0, "key", "--misdirected", "-t", USERS, "--remedy-script", script);
     assertTrue(runScript(script, "yes", 1).contains("no value is confirmed yet"));
+    Files.writeString(Path.of(script), Files.readString(Path.of(script)).replace("\n", "\r\n"));
     assertTrue(runScript(script, "yes", 1).contains("begins with delete"));
     Path list = Path.of(script + ".candidates");
     assertTrue(Files.readString(list).contains(UNCONFIRMED));

@@ -157,11 +157,9 @@ final class PlanSteps {
 
   private String label(int index) {
     int own = all.get(index).number();
-    if (all.stream().filter(each -> each.number() == own).count() == 1) {
-      return Integer.toString(own);
-    }
     int earlier = (int) all.stream().limit(index).filter(each -> each.number() == own).count();
-    return own + "z".repeat(earlier / 26) + Character.toString('a' + earlier % 26);
+    int parts = (int) all.stream().filter(each -> each.number() == own).count();
+    return ScriptText.number(own, earlier, parts);
   }
 
   /** The other partitions are repaired meanwhile, but the script must not end as if all were. */

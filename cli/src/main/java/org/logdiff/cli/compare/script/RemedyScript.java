@@ -96,8 +96,10 @@ public final class RemedyScript {
           "The whole plan has these steps. --plan prints them, and --plan-script carries them out.");
     }
     for (int i = 0; i < plan.steps().size(); i++) {
-      for (Action action : plan.steps().get(i).inOrder()) {
-        lines.addAll(ScriptText.numbered(Integer.toString(i + 1), PlanWords.of(action).title()));
+      List<Action> actions = plan.steps().get(i).inOrder();
+      for (int part = 0; part < actions.size(); part++) {
+        String title = PlanWords.of(actions.get(part)).title();
+        lines.addAll(ScriptText.numbered(ScriptText.number(i + 1, part, actions.size()), title));
       }
     }
     return lines;

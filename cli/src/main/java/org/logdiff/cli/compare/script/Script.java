@@ -39,17 +39,18 @@ public record Script(
 
   /**
    * The program beside the logdiff that the operator uses comes first, as it is of that release.
+   * Each line ends in a comment, which takes the carriage return that a mail or a ticket may add.
    */
   private static final String START =
       """
-
-      logdiff=$(readlink -f "$(command -v "${LOGDIFF:-logdiff}")" 2>/dev/null)
-      for program in "$logdiff-repair" "$(command -v logdiff-repair)" %s; do
-        if [ -x "$program" ]; then exec "$program" apply "$0" "$@"; fi
-      done
-      echo 'Stopped: logdiff-repair is not on this host. Unpack logdiff here, and put its folder bin on the PATH.' >&2
-      exit 1
-
+      #
+      logdiff=$(readlink -f "$(command -v "${LOGDIFF:-logdiff}")" 2>/dev/null) #
+      for program in "$logdiff-repair" "$(command -v logdiff-repair)" %s; do #
+        if [ -x "$program" ]; then exec "$program" apply "$0" "$@"; fi #
+      done #
+      echo 'Stopped: logdiff-repair is not on this host. Unpack logdiff here, and put its folder bin on the PATH.' >&2 #
+      exit 1 #
+      #
       # shellcheck disable=SC2317
       """;
 

@@ -25,6 +25,13 @@ final class ScriptText {
     return Wrapping.of(text, WIDTH);
   }
 
+  /** A step's number, with a letter for the part of this index if the step has several. */
+  static String number(int step, int part, int parts) {
+    return parts == 1
+        ? Integer.toString(step)
+        : step + "z".repeat(part / 26) + Character.toString('a' + part % 26);
+  }
+
   /** A numbered title, for the top of a script. */
   static List<String> numbered(String number, String title) {
     List<String> lines = new ArrayList<>();
