@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,23 @@ class SharedOptionsTest {
             "inspect " + SAMPLE + "kafka1 ",
             "clean --at 2027-01-01 " + SAMPLE + "kafka1 ")) {
       assertEquals(run(command + "-p foo-0"), run(command + spelling), command);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-p -keys-0", "--partition=-keys-0", "-t -keys -p 0", "-p -keys:0"})
+  void aTopicMayBeginWithAHyphen(String spelling) throws IOException {
+    Path partition = Files.createDirectories(folder.resolve("broker/-keys-0"));
+    try (Stream<Path> files = Files.list(Path.of(SAMPLE, "kafka1", "foo-0"))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, partition.resolve(file.getFileName()));
+      }
+    }
+    for (String command : List.of("check", "inspect", "export")) {
+      String words = command + " " + partition.getParent();
+      Run named = run(words + " " + spelling);
+      assertEquals(run(words).status, named.status, named.err);
+      assertTrue((named.out + named.err).contains("-keys-0"), named.err);
     }
   }
 

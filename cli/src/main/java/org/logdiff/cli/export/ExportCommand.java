@@ -102,6 +102,7 @@ public final class ExportCommand extends ConsoleCommand {
 
   @Option(
       names = {"-p", "--partition"},
+      preprocessor = PartitionNames.LeadingHyphen.class,
       paramLabel = "T-P",
       description =
           "The partition: foo-0, foo:0, or 0 with --topic foo. May be repeated. Needed unless DIR holds only one or --topic is given.")
@@ -109,6 +110,7 @@ public final class ExportCommand extends ConsoleCommand {
 
   @Option(
       names = {"-t", "--topic"},
+      preprocessor = PartitionNames.LeadingHyphen.class,
       paramLabel = "GLOB",
       description = "All partitions of this topic; * and ? are wildcards. May be repeated.")
   private List<String> topics = new ArrayList<>();

@@ -11,6 +11,7 @@ import picocli.CommandLine.ParameterException;
 public final class OnePartitionOptions {
   @Option(
       names = {"-p", "--partition"},
+      preprocessor = PartitionNames.LeadingHyphen.class,
       paramLabel = "T-P",
       description =
           "The partition: foo-0, foo:0, or 0 with --topic foo. Needed unless DIR holds only one,"
@@ -19,6 +20,7 @@ public final class OnePartitionOptions {
 
   @Option(
       names = {"-t", "--topic"},
+      preprocessor = PartitionNames.LeadingHyphen.class,
       paramLabel = "TOPIC",
       description = "The topic, if --partition is only a number.")
   private String topic;

@@ -3,11 +3,16 @@ package org.logdiff.cli.option;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.Stack;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import picocli.CommandLine;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -18,6 +23,22 @@ public final class PartitionNames {
   private static final Pattern DASHED = Pattern.compile("[^:,]+-[0-9]+");
   private static final Pattern NUMBERS = Pattern.compile("[0-9]{1,9}(,[0-9]{1,9})*");
 
+  /**
+   * Kafka allows a topic such as {@code -customers}, which picocli takes for the option {@code -c}
+   * even behind an equals sign. A space before the name, which {@link #read} removes, prevents
+   * that.
+   */
+  public static final class LeadingHyphen implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> arguments, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      if (!arguments.isEmpty() && arguments.peek().matches("-[^-].+")) {
+        arguments.push(" " + arguments.pop());
+      }
+      return false;
+    }
+  }
+
   private PartitionNames() {}
 
   /**
@@ -25,9 +46,9 @@ public final class PartitionNames {
    */
   public static PartitionSelection read(
       List<String> partitionWords, List<String> topicWords, CommandLine command) {
-    List<String> words = new ArrayList<>(partitionWords);
+    List<String> words = new ArrayList<>(partitionWords.stream().map(String::strip).toList());
     List<String> topics = new ArrayList<>();
-    topicWords.forEach(word -> (word.contains(":") ? words : topics).add(word));
+    topicWords.forEach(word -> (word.contains(":") ? words : topics).add(word.strip()));
     Set<String> partitions = new LinkedHashSet<>();
     boolean narrowsTopics = false;
     for (String word : words) {

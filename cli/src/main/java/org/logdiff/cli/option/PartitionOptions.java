@@ -11,6 +11,7 @@ import picocli.CommandLine.ParameterException;
 public final class PartitionOptions {
   @Option(
       names = {"-p", "--partition"},
+      preprocessor = PartitionNames.LeadingHyphen.class,
       paramLabel = "T-P",
       description =
           "Only this partition: foo-0, foo:0, or 0 with --topic foo. May be repeated. Default: all.")
@@ -18,6 +19,7 @@ public final class PartitionOptions {
 
   @Option(
       names = {"-t", "--topic"},
+      preprocessor = PartitionNames.LeadingHyphen.class,
       paramLabel = "GLOB",
       description = "Only this topic; * and ? are wildcards. May be repeated.")
   private List<String> topicGlobs = new ArrayList<>();

@@ -12,6 +12,7 @@ import org.logdiff.cli.inspect.Decoder;
 import org.logdiff.cli.option.ColorWord;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OnePartitionOptions;
+import org.logdiff.cli.option.PartitionNames;
 import org.logdiff.cli.option.SchemaOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,12 +76,14 @@ public final class ShellCommand extends ConsoleCommand {
 
   @Option(
       names = {"-p", "--partition"},
+      preprocessor = PartitionNames.LeadingHyphen.class,
       paramLabel = "T-P",
       description = "Start in this partition: foo-0, foo:0, or 0 with --topic foo.")
   private String partition;
 
   @Option(
       names = {"-t", "--topic"},
+      preprocessor = PartitionNames.LeadingHyphen.class,
       paramLabel = "TOPIC",
       description = "The topic, if --partition is only a number.")
   private String topic;

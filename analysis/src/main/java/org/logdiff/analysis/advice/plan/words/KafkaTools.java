@@ -296,7 +296,11 @@ public final class KafkaTools {
    */
   public Command abort(String topic, int partition, long startOffset) {
     return tool("kafka-transactions")
-        .and("abort", "--topic " + PosixShell.word(topic), "--partition " + partition)
+        // TransactionsCommand's parser takes a separate word with a leading hyphen for an option.
+        .and(
+            "abort",
+            (topic.startsWith("-") ? "--topic=" : "--topic ") + PosixShell.word(topic),
+            "--partition " + partition)
         .and("--start-offset " + startOffset);
   }
 
