@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -100,7 +101,7 @@ public final class LargeOutageTrial {
   private void run() throws Exception {
     missTombstones();
     long lost = topics.stream().mapToLong(topic -> deleted.get(0, topic.keys).cardinality()).sum();
-    String count = lost + " tombstones";
+    String count = String.format(Locale.ROOT, lost < 10_000 ? "%d tombstones" : "%,d tombstones", lost);
     logdiff("risk kafka1 kafka2 kafka3", count);
     String start = logdiff("start kafka2 --beside kafka1 --beside kafka3", "DO NOT START");
     // A full screen has one example, and any other has two.
