@@ -120,8 +120,7 @@ public final class PageOptions {
                   TemporaryFiles.directory(Path.of(System.getProperty("java.io.tmpdir")));
               try {
                 Path saved = scratch.resolve("saved.jsonl");
-                OutputFile.at(saved.toString())
-                    .write(lines -> keysFile.write(result, false, lines, gaps));
+                writeScratch(saved, lines -> keysFile.write(result, false, lines, gaps));
                 if (DecisionTable.write(console.view(), result.plan(), saved, decoder, out) == 0
                     && gaps.isEmpty()) {
                   console.complain(
@@ -133,6 +132,18 @@ public final class PageOptions {
             });
     gaps.forEach(gap -> console.complain("--decision-table: the table may be incomplete: " + gap));
     return written && gaps.isEmpty();
+  }
+
+  /** A failure here must not be held against the disk of the output. */
+  private static void writeScratch(Path file, OutputFile.Content content) throws IOException {
+    try {
+      OutputFile.at(file.toString()).write(content);
+    } catch (IOException e) {
+      throw new IOException(
+          "its temporary file in TMPDIR failed (%s); set TMPDIR to a folder with free space"
+              .formatted(OutputFile.reason(e)),
+          e);
+    }
   }
 
   private boolean writeDisputedKeys(

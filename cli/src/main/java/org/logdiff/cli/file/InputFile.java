@@ -21,12 +21,17 @@ public final class InputFile {
     if (Files.isDirectory(path)) {
       throw new IOException("expected a file, found a directory");
     }
+    refuseAbove(limitBytes, Files.size(path)); // the size of a pipe is 0
     try (InputStream in = Files.newInputStream(path)) {
       byte[] bytes = in.readNBytes(limitBytes + 1);
-      if (bytes.length > limitBytes) {
-        throw new IOException("more than the limit of " + limitBytes + " bytes");
-      }
+      refuseAbove(limitBytes, bytes.length);
       return bytes;
+    }
+  }
+
+  private static void refuseAbove(int limitBytes, long sizeBytes) throws IOException {
+    if (sizeBytes > limitBytes) {
+      throw new IOException("more than the limit of " + limitBytes + " bytes");
     }
   }
 }

@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ComparisonReport;
@@ -15,6 +17,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.live.state.Recheck;
@@ -23,6 +26,8 @@ import org.logdiff.live.state.StateSummary;
 
 /** A comparison in Prometheus' text format, for the node exporter's textfile collector. */
 public final class Metrics {
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\n]]");
+
   private final Appendable out;
 
   /** Keeps the series of several files apart. */
@@ -328,10 +333,17 @@ public final class Metrics {
     }
   }
 
+  /**
+   * Prometheus escapes only the line feed, so other control characters are written as on screen.
+   */
   public static String label(String name, String value) {
+    String printable =
+        CONTROL
+            .matcher(value)
+            .replaceAll(each -> Matcher.quoteReplacement(new Printable(true).text(each.group())));
     return name
         + "=\""
-        + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")
+        + printable.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")
         + "\"";
   }
 }
