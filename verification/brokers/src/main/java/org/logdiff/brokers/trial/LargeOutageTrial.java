@@ -101,7 +101,8 @@ public final class LargeOutageTrial {
   private void run() throws Exception {
     missTombstones();
     long lost = topics.stream().mapToLong(topic -> deleted.get(0, topic.keys).cardinality()).sum();
-    String count = String.format(Locale.ROOT, lost < 10_000 ? "%d tombstones" : "%,d tombstones", lost);
+    String count =
+        String.format(Locale.ROOT, lost < 10_000 ? "%d tombstones" : "%,d tombstones", lost);
     logdiff("risk kafka1 kafka2 kafka3", count);
     String start = logdiff("start kafka2 --beside kafka1 --beside kafka3", "DO NOT START");
     // A full screen has one example, and any other has two.

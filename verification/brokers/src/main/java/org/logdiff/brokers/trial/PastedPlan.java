@@ -38,7 +38,7 @@ final class PastedPlan {
    * @param partitions those that the plan rebuilds
    */
   void carryOut(String comparison, List<TopicPartition> partitions) throws Exception {
-    for (String line : run("logdiff " + comparison + " --plan", 1).lines().toList()) {
+    for (String line : planOf(comparison).lines().toList()) {
       if (line.contains("If something goes wrong")) {
         break;
       }
@@ -56,6 +56,21 @@ final class PastedPlan {
       }
     }
     RepairTrial.expect(Set.of(), deeds.keySet(), "the sentences that the plan lacks");
+  }
+
+  /** Without a metadata log, as on ZooKeeper, the plan says how to get complete commands. */
+  private String planOf(String comparison) throws Exception {
+    String plan = run("logdiff " + comparison + " --plan", 1);
+    if (!plan.contains("For commands with complete replica lists")) {
+      return plan;
+    }
+    String describe =
+        plan.lines()
+            .filter(line -> line.matches(" {7}kafka-topics.sh .*"))
+            .findFirst()
+            .orElseThrow();
+    run(describe.strip() + " >described.txt", 0);
+    return run("logdiff " + comparison + " --config described.txt --plan", 1);
   }
 
   private void paste(String command) throws Exception {

@@ -101,7 +101,11 @@ record WayBackHistory(Stage stage, WayBackTopics topics) {
     topics.cleanAway(COMPACTED, each -> each.value() == null || each.value().equals("replaced"));
     topics.cleanAway(WITH_UNCLEAN_ELECTION, each -> "missing".equals(each.value()));
     topics.cleanBatchesAway(List.of("resent"), batch -> "ABORT".equals(batch.control()));
+    // Unless a marker raises the epoch, as in Kafka 4, the cleaner keeps the last transaction of a
+    // producer until that producer has expired (LogCleaner.isBatchLastRecordOfProducer).
+    stage.control().setBrokers("producer.id.expiration.ms", "3000");
     topics.cleanBatchesAway(List.of("stuck"), batch -> "COMMIT".equals(batch.control()));
+    stage.control().setBrokers("producer.id.expiration.ms", "86400000");
   }
 
   private void end() throws Exception {
