@@ -208,7 +208,7 @@ record RebuildWords(Subject subject) {
         .sayIf(subject.has(LIST_REPLICAS_BY_HAND), FOR_COMPLETE_LISTS)
         .say(
             "Elect the new leader before any other replica catches up and copies the faults. This copies no data. Keep the earlier assignment that the tool prints."
-                + byHand("it first"),
+                + byHand("the new leader first"),
             reassign(
                 movable.isEmpty() ? moved : movable,
                 file,
