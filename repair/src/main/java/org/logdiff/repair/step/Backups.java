@@ -179,8 +179,12 @@ final class Backups {
     for (TopicPartition partition : step.partitions()) {
       if (backup.isEmpty() || !exportValues(backup.get(), partition, step.broker())) {
         run.operator.say(
-            "The script could not export all values of %s. For the records of an open transaction, give --isolation read_uncommitted instead of --latest --skip-open. Save the values by hand:"
-                .formatted(partition));
+            "The script could not export all values of %s. %s Save the values by hand:"
+                .formatted(
+                    partition,
+                    backup.isEmpty()
+                        ? "It has no backup of all replicas."
+                        : "For the records of an open transaction, give --isolation read_uncommitted instead of --latest --skip-open."));
         pause.check();
         ByHand.confirmDone(run, step);
         return;
