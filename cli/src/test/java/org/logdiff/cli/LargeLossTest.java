@@ -183,7 +183,7 @@ class LargeLossTest {
 
   @Test
   void aKeyThatIsNoExampleGetsItsFinding() {
-    String text = run(0, "key", "key-300", cluster, "-t", "foo").replaceAll("\\s+", " ");
+    String text = run(1, "key", "key-300", cluster, "-t", "foo").replaceAll("\\s+", " ");
     assertTrue(text.contains("has the finding lost-tombstone for this key"), text);
   }
 
