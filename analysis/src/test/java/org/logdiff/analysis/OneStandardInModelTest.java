@@ -35,6 +35,7 @@ import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.model.FileFault;
 import org.logdiff.analysis.model.OneFault;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
@@ -148,8 +149,18 @@ class OneStandardInModelTest {
       boolean isCorrect =
           Assessment.of(PartitionFacts.of(compared)).correct().stream()
               .anyMatch(each -> each.directory().equals(report.directory()));
+      // The export takes outcomes from the markers, and from the index only where the log has a
+      // hole.
+      boolean areRecordsSound =
+          report.holes().isEmpty()
+              && !compared.findings().isEmpty()
+              && compared.findings().stream()
+                  .allMatch(each -> each.kind() == FindingKind.TRANSACTION_INDEX_MISSING_ENTRY);
       assertTrue(
-          !report.isComplete() || isCorrect || compared.verdict() == Verdict.CONSISTENT,
+          !report.isComplete()
+              || isCorrect
+              || areRecordsSound
+              || compared.verdict() == Verdict.CONSISTENT,
           () -> name + report);
       if (compared.verdict() == Verdict.CONSISTENT && compared.findings().isEmpty()) {
         assertTrue(report.conclusion().isGreen(), () -> name + report);
