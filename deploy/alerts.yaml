@@ -175,7 +175,7 @@ groups:
 
       # These two cover all commands other than the comparison. Each error of watch has its own alert.
       - alert: LogdiffFoundAnError
-        expr: count by (run) ({__name__=~"logdiff_.+_exit_status"} == 1) unless on (run) logdiff_watch_start_timestamp_seconds
+        expr: count by (run) ({__name__=~"logdiff_.+_exit_status"} == 1) unless on (run) logdiff_watch_start_timestamp_seconds unless on (run) logdiff_txns_stuck_records
         labels: {severity: warning}
         annotations:
           summary: "The run {{ $labels.run }} of logdiff has found an error."
