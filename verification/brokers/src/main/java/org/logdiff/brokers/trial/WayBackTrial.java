@@ -34,6 +34,8 @@ import org.logdiff.brokers.stage.Truth;
  * <pre>WayBackTrial EMPTY_DIRECTORY [3.9.1]</pre>
  */
 public final class WayBackTrial {
+  private static final String DELETED_ROW = "deleted,deleted,";
+
   /** Broker 3 was down, but it has also won an unclean election. */
   private static final String FALSE_STATEMENT = " --away 3 --no-unclean-election";
 
@@ -173,12 +175,13 @@ public final class WayBackTrial {
   }
 
   /**
-   * The table deletes half of the keys that broker 3 has lost. The files prove the other deletions.
+   * The table deletes half of the keys that broker 3 has lost. The files prove the other deletions,
+   * except on ZooKeeper, where the table has those keys too.
    */
   private void undoWrongTable() throws Exception {
     String topic = "decided";
     PrintedPlan plan = plan(topic, " --cannot-answer");
-    plan.at("decide-keys", List.of(topic), action -> decide(plan, action, "-missing,"))
+    plan.at("decide-keys", List.of(topic), action -> decide(plan, action, "-missing,", DELETED_ROW))
         .at(
             "write-keys",
             List.of(topic),
@@ -191,7 +194,12 @@ public final class WayBackTrial {
     topics.expectServed(topic, wrong, "after the wrong table");
     changeKeys(topic);
     String undo = commands(plan.action("write-keys"), "undoCommands").get(0);
-    String withList = offeredWithList(plan, topic, undo, "has proven");
+    // On ZooKeeper no deletion is proven, so the undo has nothing to warn of.
+    String withList =
+        stage.release().needsZooKeeper()
+            ? "echo approve | "
+                + undo.replace("--put-back-all", "--put-back-all --decisions " + topic + "=list")
+            : offeredWithList(plan, topic, undo, "has proven");
     list(plan, topics.truth(topic).keySet().stream().map(WayBackTopics::escaped));
     plan.start(withList).ends(0, "");
     topics.expectRight(topic, "after the undo");
@@ -199,14 +207,15 @@ public final class WayBackTrial {
   }
 
   /** Fills in the table. It deletes the keys whose rows have some text, and keeps the others. */
-  private static void decide(PrintedPlan plan, JsonNode action, String deleted) throws Exception {
+  private static void decide(PrintedPlan plan, JsonNode action, String... deleted)
+      throws Exception {
     Files.write(
         plan.directory.resolve("decisions.csv"),
         Files.readAllLines(plan.writeTable(action)).stream()
             .map(row ->
                 row.replaceFirst(
                     "^(k\\w+),(,.*,(keep[^,]*),)",
-                    row.contains(deleted) ? "$1,delete$2" : "$1,$3$2"))
+                    Stream.of(deleted).anyMatch(row::contains) ? "$1,delete$2" : "$1,$3$2"))
             .toList());
     plan.start(commands(action, "commands").get(1)).ends(0, "");
   }
@@ -223,17 +232,20 @@ public final class WayBackTrial {
           stores.get(topic).equals(topics.truth(topic)),
           "whether the store of " + topic + " is right");
     }
+    String options = "-k -t resent -t rewritten -t stuck";
+    if (stage.release().needsZooKeeper()) {
+      // Without a metadata log, the plan has complete commands only with the topics' description.
+      tools.run(
+          "kafka-topics.sh --bootstrap-server \"$BOOTSTRAP_SERVER\" --describe >described.txt");
+      options += " --config ../described.txt";
+    }
     PrintedPlan plan =
         new PrintedPlan(
-            tools,
-            stage.control(),
-            "consumers",
-            "-k -t resent -t rewritten -t stuck",
-            "../kafka1 ../kafka2 ../kafka3");
+            tools, stage.control(), "consumers", options, "../kafka1 ../kafka2 ../kafka3");
     plan.at(
             "decide-keys",
             List.of("rewritten", "stuck"),
-            action -> decide(plan, action, "deleted,deleted,"))
+            action -> decide(plan, action, DELETED_ROW))
         .at(
             "write-for-consumers",
             List.of("rewritten", "stuck"),
