@@ -68,8 +68,11 @@ public final class WrongOutcomesTrial implements AutoCloseable {
     tools = new KafkaTools(work.resolve("bin"), KafkaRelease.current(), first.address);
     tools.set("LOGDIFF_ARCHIVE", "off");
     tools.set("BROKER_LOG_DIRS", second.logDir.toString());
-    KafkaTools.writeScript(
-        tools.directory().resolve("logdiff"), "exec '" + launcher.toAbsolutePath() + "' \"$@\"\n");
+    for (String program : List.of("logdiff", "logdiff-repair")) {
+      Path installed = launcher.toAbsolutePath().resolveSibling(program);
+      KafkaTools.writeScript(
+          tools.directory().resolve(program), "exec '" + installed + "' \"$@\"\n");
+    }
     host = tools.hostInOneJvm();
     control = new Control(first.address);
   }
