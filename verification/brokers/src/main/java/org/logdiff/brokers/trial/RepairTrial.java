@@ -194,8 +194,8 @@ public final class RepairTrial {
     tools.start("bash stopped.sh --execute").ends(1, "this was not confirmed");
     Running script = tools.start("bash stopped.sh --execute");
     goOnAfter(script, "Are copies of all these replicas saved?", this::saveCopies);
-    if (cluster.release().needsZooKeeper()) {
-      // No file proves the operator's statement, so the plan saves the stopped broker's values too.
+    if (Files.readString(work.resolve("stopped.sh")).contains("in case your statement is false")) {
+      // A plan that rests on the operator's statement saves the stopped broker's values too.
       String export = "export kafka2 -p stopped-0 --latest --skip-open --out stopped-0.jsonl";
       goOnAfter(script, "Have you done it?", () -> logdiff(export, 0));
     }

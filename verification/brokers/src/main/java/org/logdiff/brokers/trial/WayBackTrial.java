@@ -293,15 +293,18 @@ public final class WayBackTrial {
     }
     String options = "-t chosen --cannot-answer --known ../known";
     PrintedPlan plan = new PrintedPlan(tools, stage.control(), "muted", options, cluster);
+    // On ZooKeeper no deletion is proven, so the team chooses for the deleted keys too.
+    if (!stage.release().needsZooKeeper()) {
+      plan.at(
+          "write-tombstones",
+          List.of(topic),
+          action ->
+              plan.start(
+                      "logdiff DIR... %s --remedy-script remedy.sh >/dev/null || bash remedy.sh \"$BOOTSTRAP_SERVER\""
+                          .formatted(options))
+                  .ends(1, "20 deletions written"));
+    }
     plan.at(
-            "write-tombstones",
-            List.of(topic),
-            action ->
-                plan.start(
-                        "logdiff DIR... %s --remedy-script remedy.sh >/dev/null || bash remedy.sh \"$BOOTSTRAP_SERVER\""
-                            .formatted(options))
-                    .ends(1, "20 deletions written"))
-        .at(
             "choose-values",
             List.of(topic),
             action -> {
