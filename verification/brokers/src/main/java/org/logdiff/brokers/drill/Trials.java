@@ -235,7 +235,7 @@ final class Trials {
               LargeClusterTrial::main),
           new Trial(
               "large-outage",
-              "[KEYS]",
+              "[KEYS [3.9.1]]",
               "checks the key list of half a million lost tombstones against consumers, and repairs them",
               LargeOutageTrial::main),
           new Trial(

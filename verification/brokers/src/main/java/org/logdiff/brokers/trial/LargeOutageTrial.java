@@ -38,7 +38,7 @@ import org.logdiff.brokers.stage.Truth;
  * logdiff's key list against a consumer of each replica, repairs with the plan's script, and reads
  * every record again.
  *
- * <pre>LargeOutageTrial EMPTY_DIRECTORY [KEYS]</pre>
+ * <pre>LargeOutageTrial EMPTY_DIRECTORY [KEYS [3.9.1]]</pre>
  */
 public final class LargeOutageTrial {
   private static final String KEY = "key-";
@@ -84,7 +84,9 @@ public final class LargeOutageTrial {
   public static void main(String[] arguments) throws Exception {
     Path work = Files.createDirectories(Path.of(arguments[0])).toAbsolutePath();
     ClusterSettings settings =
-        ClusterSettings.standard()
+        (arguments.length > 2
+                ? ClusterSettings.withZooKeeper(arguments[2])
+                : ClusterSettings.standard())
             .forApplications()
             .with("log.cleaner.dedupe.buffer.size", "33554432");
     try (Cluster cluster = new Cluster(work, settings)) {
@@ -103,8 +105,17 @@ public final class LargeOutageTrial {
     long lost = topics.stream().mapToLong(topic -> deleted.get(0, topic.keys).cardinality()).sum();
     String count =
         String.format(Locale.ROOT, lost < 10_000 ? "%d tombstones" : "%,d tombstones", lost);
-    logdiff("risk kafka1 kafka2 kafka3", count);
-    String start = logdiff("start kafka2 --beside kafka1 --beside kafka3", "DO NOT START");
+    String settings = "";
+    String statement = "";
+    if (stage.release().needsZooKeeper()) {
+      // No file has the topics' settings or tells who was away, so the operator does.
+      tools.run("kafka-topics.sh --bootstrap-server \"$BOOTSTRAP_SERVER\" --describe >topics.txt");
+      settings = " --config topics.txt";
+      statement = " " + LostTombstones.STATEMENT;
+    }
+    logdiff("risk kafka1 kafka2 kafka3" + settings, count);
+    String start =
+        logdiff("start kafka2 --beside kafka1 --beside kafka3" + settings, "DO NOT START");
     // A full screen has one example, and any other has two.
     expect(
         true,
@@ -119,7 +130,9 @@ public final class LargeOutageTrial {
     expect(lost, (long) wrong.size(), "keys that broker 2 serves wrongly");
     expect(0, wrongKeys(3).size() + wrongKeys(1).size(), "keys that the others serve wrongly");
     logdiff(
-        "kafka1 kafka2 kafka3 -k --keys files.txt --incident incident.json --plan-script plan.sh",
+        "kafka1 kafka2 kafka3 -k --keys files.txt --incident incident.json --plan-script plan.sh"
+            + settings
+            + statement,
         count);
     logdiff(
         "--bootstrap-server \"$BOOTSTRAP_SERVER\" --state state.json --away 2 --no-unclean-election -k --keys fetched.txt",

@@ -94,22 +94,26 @@ final class LostTombstones {
     ManyLosses.cleanAway(stage, partitions, () -> write(partitions));
     stage.start(2);
     awaitAll("broker 2 is in sync", each -> each.isr().size() == 3);
-    stage.control().electPreferredLeaders();
-    awaitAll("broker 2 leads", each -> each.leader() != null && each.leader().id() == 2);
+    // The controller refuses an election for a single partition without failing the request.
+    ProductionCluster.await(
+        "broker 2 leads",
+        () -> {
+          stage.control().electPreferredLeaders();
+          return holdsForAll(each -> each.leader() != null && each.leader().id() == 2);
+        });
     for (TopicPartition each : partitions) {
       expect(true, keysOn(2, each).contains(DELETED_KEY), "the deleted key on broker 2");
     }
   }
 
   private void awaitAll(String what, Predicate<TopicPartitionInfo> isReached) throws Exception {
-    Waiting.until(
-        what,
-        Server.WAIT_MS,
-        () -> {
-          Map<TopicPartition, TopicPartitionInfo> all = stage.control().partitions();
-          return partitions.stream()
-              .allMatch(each -> all.containsKey(each) && isReached.test(all.get(each)));
-        });
+    Waiting.until(what, Server.WAIT_MS, () -> holdsForAll(isReached));
+  }
+
+  private boolean holdsForAll(Predicate<TopicPartitionInfo> isReached) throws Exception {
+    Map<TopicPartition, TopicPartitionInfo> all = stage.control().partitions();
+    return partitions.stream()
+        .allMatch(each -> all.containsKey(each) && isReached.test(all.get(each)));
   }
 
   /** Writes the plan of each topic to TOPIC.sh. */
