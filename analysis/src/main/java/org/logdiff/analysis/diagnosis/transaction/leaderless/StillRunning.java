@@ -18,7 +18,10 @@ final class StillRunning implements OtherCause {
       return Verdict.leaves(Doubt.MAY_HAVE_JOINED_NEXT);
     }
     if (match.isLogged()) {
-      return match.isComplete() || (suspect.hasEnded() && !match.isByEpoch())
+      // A marker can seem older than the coordinator's log, and yet be that of its running
+      // transaction.
+      boolean mayBeDecided = suspect.endsEpoch() || match.lastDecided().isPresent();
+      return match.isComplete() || (suspect.hasEnded() && mayBeDecided && !match.isByEpoch())
           ? Verdict.RULED_OUT
           : Verdict.EXPLAINS;
     }

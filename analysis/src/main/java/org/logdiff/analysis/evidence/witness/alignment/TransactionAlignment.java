@@ -26,7 +26,7 @@ public final class TransactionAlignment {
       "a committed transaction wrote to each partition that it added";
 
   private static final String STEADY_CLOCKS = "no broker's clock jumped";
-  private static final String COPIED_LATER =
+  public static final String COPIED_LATER =
       "__transaction_state was copied after the data was written";
   private static final String ONE_LEADER = "no leader took records while the coordinator saw none";
 
@@ -233,14 +233,24 @@ public final class TransactionAlignment {
   /**
    * A leader that lacks the ABORT does not know that the producer is fenced, and it verifies no
    * batch of a transaction that is open already. So it takes the batches that the producer retries
-   * after the outage, which belong to the epoch's last transaction.
+   * after the outage, which belong to the epoch's last transaction. No ABORT is lost if that
+   * transaction had ended before all of the open data.
    */
   private boolean isRetriedAfterLostAbort(int index, int lastOfEpoch) {
     return rules.followsData(index)
         && states.before(index).nextSetBit(0) > lastOfEpoch
+        && lowestAt(firstSinceMarker(index)) <= lastOfEpoch
         && batches.get(index - 1).leaderEpoch() != batches.get(index).leaderEpoch()
         && rules.mayBelongTo(index, lastOfEpoch)
         && Boolean.FALSE.equals(rules.sequence.get(lastOfEpoch).isCommit());
+  }
+
+  private int firstSinceMarker(int index) {
+    int first = index;
+    while (rules.followsData(first)) {
+      first--;
+    }
+    return first;
   }
 
   /**
