@@ -113,6 +113,20 @@ class SkippedMarkersTest {
         "all replicas lack 1 transaction marker");
   }
 
+  /** That replica may be behind a leader on which a later marker has ended the transaction. */
+  @Test
+  void oneReplicaShowsOnlyThatItsOwnConsumersAreStuck() {
+    assertSays(
+        text("check", SAMPLE.brokers().subList(1, 2), "-p", "foo-1"),
+        "If broker 2 (kafka2) is the leader, read_committed consumers are stuck.",
+        "On broker 2, the last stable offset is stuck");
+    for (String command : List.of("check", "compare")) {
+      assertSays(
+          text(command, SAMPLE.brokers(), "-p", "foo-1"),
+          "Whichever broker leads, read_committed consumers are stuck.");
+    }
+  }
+
   @Test
   void theComparisonThatTxnsOffersNamesItsTopics() {
     assertSays(text("txns", SAMPLE.brokers()), " -t foo ", " -t table ");
@@ -387,7 +401,7 @@ class SkippedMarkersTest {
         "table-0: INCONSISTENT",
         "the COMMIT marker of transaction \"accounts\"",
         "hid its records within offsets 2-3",
-        "Unless an operator wrote that marker in time",
+        "gone from the log by now, unless an operator has written the marker",
         "check whether their consumers lack records");
   }
 
@@ -458,7 +472,7 @@ class SkippedMarkersTest {
           text("compare", given, "-p", "table-0", "--broker-logs", LOGS),
           "table-0: INCONSISTENT",
           "the COMMIT marker of transaction \"accounts\"",
-          "Unless an operator wrote that marker in time",
+          "gone from the log by now, unless an operator has written the marker",
           "check whether their consumers lack records");
     }
   }

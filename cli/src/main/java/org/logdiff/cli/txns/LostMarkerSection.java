@@ -36,13 +36,6 @@ record LostMarkerSection(List<LostMarker> lost) {
     if (lost.isEmpty()) {
       return "";
     }
-    if (lost.stream().anyMatch(LostMarker::isOnAllReplicas)) {
-      return "INCONSISTENT: "
-          + (lost.stream().allMatch(LostMarker::isOnAllReplicas) ? "all" : "some or all")
-          + " replicas lack "
-          + Figures.count(lost.size(), "transaction marker")
-          + ". ";
-    }
     if (lost.stream().noneMatch(each -> each.verdict() == Verdict.INCONSISTENT)) {
       return "Undetermined: "
           + Words.some(
@@ -58,10 +51,13 @@ record LostMarkerSection(List<LostMarker> lost) {
             .toList();
     List<LostMarker> named = proven.isEmpty() ? lost : proven;
     List<String> brokers = named.stream().map(LostMarker::replica).distinct().sorted().toList();
+    long onAll = named.stream().filter(LostMarker::isOnAllReplicas).count();
     return "INCONSISTENT: "
-        + Words.some(brokers, FindingGroup.FEW)
+        + (onAll == 0
+            ? Words.some(brokers, FindingGroup.FEW)
+            : onAll == named.size() ? "all replicas" : "some or all replicas")
         + (proven.isEmpty() ? " probably" : "")
-        + (brokers.size() == 1 ? " lacks " : " lack ")
+        + (onAll == 0 && brokers.size() == 1 ? " lacks " : " lack ")
         + Figures.count(named.size(), "transaction marker")
         + (named.size() < lost.size()
             ? ", and "
@@ -96,7 +92,12 @@ record LostMarkerSection(List<LostMarker> lost) {
                   ? ""
                   : " (transactional id " + marker.transactionalId() + ")")
               + (marker.isOnAllReplicas()
-                  ? ", so " + marker.effect() + ". " + marker.cause()
+                  ? (marker.certainty().replica() == FindingCertainty.PROVEN
+                          ? ", so "
+                          : ". Most likely, ")
+                      + marker.effect()
+                      + ". "
+                      + marker.cause()
                   : "."));
     }
     if (lost.size() > most) {

@@ -1,6 +1,7 @@
 package org.logdiff.cli.txns;
 
 import java.util.List;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.transaction.health.OpenData;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.cli.output.json.Names;
@@ -25,7 +26,23 @@ record OutlookJson(
     boolean young,
     List<MissingStateJson> missingState,
     List<PendingOffsetsJson> pendingOffsets,
-    List<ShortIsrJson> shortIsrs) {
+    List<ShortIsrJson> shortIsrs,
+    CertaintyJson certainty,
+    List<String> unless) {
+
+  record CertaintyJson(String reason, String outcome, String since, String asOf) {
+    static CertaintyJson of(Outlook outlook, boolean hasOutcome) {
+      return new CertaintyJson(
+          of(outlook.isOnlyLikely()),
+          hasOutcome ? of(outlook.isOutcomeOnlyLikely()) : Names.of(FindingCertainty.UNDECIDED),
+          of(outlook.caveats().mayBeginLate()),
+          of(outlook.caveats().isAgeInferred()));
+    }
+
+    private static String of(boolean isOnlyLikely) {
+      return Names.of(isOnlyLikely ? FindingCertainty.PROBABLE : FindingCertainty.PROVEN);
+    }
+  }
 
   record MissingStateJson(String why, List<Integer> partitions) {}
 
@@ -39,6 +56,7 @@ record OutlookJson(
 
   static OutlookJson of(Outlook outlook) {
     OpenData data = outlook.data();
+    boolean hasOutcome = outlook.isCommitted() != null && !outlook.hasLaterData();
     return new OutlookJson(
         data.producerId(),
         data.epoch(),
@@ -51,9 +69,7 @@ record OutlookJson(
         Names.hyphenated(outlook.reason()),
         outlook.abortsAtMs(),
         outlook.timeoutMs(),
-        outlook.isCommitted() == null || outlook.hasLaterData()
-            ? null
-            : outlook.isCommitted() ? "commit" : "abort",
+        !hasOutcome ? null : outlook.isCommitted() ? "commit" : "abort",
         outlook.eventMs(),
         data.markerBefore() == null ? null : data.markerBefore().offset(),
         outlook.isAbandoned(),
@@ -67,6 +83,8 @@ record OutlookJson(
         outlook.shortIsrs().stream()
             .map(each ->
                 new ShortIsrJson(each.statePartition(), each.isr(), each.awaited(), each.minIsr()))
-            .toList());
+            .toList(),
+        CertaintyJson.of(outlook, hasOutcome),
+        outlook.caveats().provisos().stream().sorted().map(Names::hyphenated).toList());
   }
 }

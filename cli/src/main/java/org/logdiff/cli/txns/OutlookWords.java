@@ -1,7 +1,11 @@
 package org.logdiff.cli.txns;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortCause;
+import org.logdiff.analysis.diagnosis.transaction.health.OpenData;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.diagnosis.transaction.health.OutlookJudge;
 import org.logdiff.analysis.evidence.words.Figures;
@@ -38,7 +42,12 @@ final class OutlookWords {
             : ", since "
                 + Times.readable(outlook.sinceMs())
                 + (outlook.isCurrent() ? "" : " or earlier"))
-        + (ageMs == null || ageMs < 1000 ? "" : " (for at least " + Figures.duration(ageMs) + ")")
+        + (ageMs == null || ageMs < 1000
+            ? ""
+            : (outlook.caveats().isAgeInferred() ? " (most likely for" : " (for")
+                + " at least "
+                + Figures.duration(ageMs)
+                + ")")
         + "."
         + earlierTimestamp(outlook);
   }
@@ -57,10 +66,10 @@ final class OutlookWords {
   /** Whether waiting helps, and why. */
   static String waiting(Outlook outlook) {
     if (outlook.isYoung() && outlook.waiting() != Outlook.Waiting.HELPS) {
-      return "It had only just begun when this replica was read, so it needs no step. If consumers keep waiting at this offset, run logdiff txns again."
+      return "It had only just begun when this replica was read, so it most likely needs no step. If consumers keep waiting at this offset, run logdiff txns again."
           + pendingOffsets(outlook);
     }
-    return reason(outlook)
+    return withCertainty(reason(outlook), outlook)
         + (outlook.waitsForIsr() || outlook.shortIsrs().isEmpty()
             ? ""
             : " " + Words.capital(shortIsrs(outlook)) + ".")
@@ -71,7 +80,46 @@ final class OutlookWords {
             ? " Its outcome is not known, because the append of the coordinator's Prepare entry may have failed. If the producer does not repeat its commit, this coordinator aborts the transaction. If a new coordinator takes over and has the entry, it writes the marker that the entry asks for."
             : "")
         + timeout(outlook)
+        + lateBeginning(outlook)
         + pendingOffsets(outlook);
+  }
+
+  private static String withCertainty(String reason, Outlook outlook) {
+    return outlook.isOnlyLikely()
+        ? "Most likely, "
+            + Character.toLowerCase(reason.charAt(0))
+            + reason.substring(1)
+            + " That holds"
+            + Proviso.unless(outlook.caveats().provisos())
+            + "."
+        : reason;
+  }
+
+  private static String lateBeginning(Outlook outlook) {
+    return outlook.caveats().mayBeginLate()
+        ? " Its first batch most likely belongs to it, but is dated "
+            + Times.readable(outlook.data().first().timestampMs())
+            + ", and an older client's late batch would look the same."
+        : "";
+  }
+
+  /** The last stable offset reaches the log end only when no transaction is open. */
+  private static boolean releasesConsumers(Outlook outlook) {
+    return !outlook.data().has(OpenData.Sign.OTHERS_OPEN);
+  }
+
+  /**
+   * When the consumers are released if several transactions are open; otherwise empty.
+   *
+   * @param open all of one replica
+   */
+  static Optional<String> release(List<Outlook> open) {
+    return Outlook.lastAbortMs(open).stream()
+        .filter(any -> open.size() > 1)
+        .mapToObj(ms ->
+            "Consumers are released only when all %d have ended. The last one times out at %s."
+                .formatted(open.size(), Times.readable(ms)))
+        .findFirst();
   }
 
   /** Empty if the reason has named the timeout. */
@@ -87,7 +135,10 @@ final class OutlookWords {
               ? " The producer's current transaction "
               : " The same producer has a later transaction here, which ")
           + timesOut
-          + ". Its marker releases the consumers, but gives these records its own outcome.";
+          + (releasesConsumers(outlook)
+              ? ". Its marker releases the consumers, but gives"
+              : ". Its marker gives")
+          + " these records its own outcome.";
     }
     if (!outlook.losesRecordsAtTimeout()) {
       return "";
@@ -127,10 +178,8 @@ final class OutlookWords {
               + Figures.duration(OutlookJudge.ABORT_INTERVAL_MS)
               + " later (its timeout is "
               + Figures.duration(outlook.timeoutMs())
-              + "). That releases the consumers"
-              + (outlook.losesRecordsAtTimeout()
-                  ? ", and discards " + Figures.count(outlook.data().records(), "record") + " here."
-                  : ".");
+              + ")."
+              + effectOfAbort(outlook);
       case BEGAN_EARLIER -> beganEarlier(outlook);
       case ENDING ->
           "Waiting helps: its marker was on its way when this replica was read." + outcome(outlook);
@@ -242,6 +291,15 @@ final class OutlookWords {
     };
   }
 
+  private static String effectOfAbort(Outlook outlook) {
+    String discards = "discards " + Figures.count(outlook.data().records(), "record") + " here.";
+    if (!releasesConsumers(outlook)) {
+      return outlook.losesRecordsAtTimeout() ? " That " + discards : "";
+    }
+    return " That releases the consumers"
+        + (outlook.losesRecordsAtTimeout() ? ", and " + discards : ".");
+  }
+
   private static String mayBeRunning(Outlook outlook) {
     return outlook.mayBeJoined() ? "" : " The transaction may simply be running.";
   }
@@ -290,7 +348,8 @@ final class OutlookWords {
   private static String outcome(Outlook outlook) {
     return outlook.isCommitted() == null
         ? ""
-        : outlook.isCommitted() ? " It was committed." : " It was aborted.";
+        : (outlook.isOutcomeOnlyLikely() ? " It was most likely" : " It was")
+            + (outlook.isCommitted() ? " committed." : " aborted.");
   }
 
   /** Follows "aborted". */

@@ -3,6 +3,7 @@ package org.logdiff.cli.txns;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.evidence.witness.CoordinatorOutcome;
 import org.logdiff.analysis.evidence.words.Figures;
@@ -52,6 +53,12 @@ final class StuckLsoSection {
     }
     if (shown.size() < open.size()) {
       page.item(2, "- ", "and " + (open.size() - shown.size()) + " more: see --verbose.");
+    }
+    if (open.size() == report.totals().orElseThrow().open()) {
+      Optional<String> release = OutlookWords.release(open);
+      if (release.isPresent()) {
+        page.item(2, "- ", release.get());
+      }
     }
     if (report.sibling().isPresent()) {
       SiblingStatement sibling = report.sibling().get();

@@ -2,9 +2,9 @@ package org.logdiff.cli.txns;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +36,8 @@ import org.logdiff.cli.output.text.Timeouts;
 public record SurveyRenderer(Paint paint, Printable printable, TextLength detail, int most) {
   private static final int INDENT = 2;
   private static final int GROUPS_NAMED = 4;
+  private static final Comparator<Outlook> WORST_FIRST =
+      Comparator.comparing(Outlook::waiting).thenComparing(Outlook::isOnlyLikely);
 
   public void render(Result<SurveyReport> result, TransactionFilter filter, Appendable out)
       throws IOException {
@@ -47,7 +49,7 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
     if (report.partitions() > 0 && detail != TextLength.QUIET) {
       new LostMarkerSection(report.lostMarkers()).render(page, most, report.isOfCluster());
       if (filter.open() || !filter.aborted()) {
-        blocked(report, page);
+        blocked(report, filter, page);
         new PlanSection(page).render(result.plan(), detail);
       }
       if (filter.aborted()) {
@@ -93,13 +95,12 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
 
   /** Sentences, each after a space. */
   private static String outlook(SurveyReport report, long held) {
-    Map<String, Outlook.Waiting> worst = new HashMap<>();
+    Map<String, Outlook> worst = new HashMap<>();
     Map<Map.Entry<String, Long>, Outlook> byProducer = new HashMap<>();
     for (BlockedPartition blocked : report.blocked()) {
       for (Outlook each : blocked.open()) {
         if (!each.isYoung()) {
-          worst.merge(
-              blocked.partition(), each.waiting(), BinaryOperator.minBy(Comparator.naturalOrder()));
+          worst.merge(blocked.partition(), each, BinaryOperator.minBy(WORST_FIRST));
           byProducer.putIfAbsent(Map.entry(blocked.partition(), each.data().producerId()), each);
         }
       }
@@ -108,13 +109,17 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
       return " All had only just begun, and need no step unless consumers keep waiting.";
     }
     String timeouts = Timeouts.headline(byProducer.values());
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    worst.values().stream()
+        .filter(each -> each.waiting() != Outlook.Waiting.HELPS || timeouts.isEmpty())
+        .sorted(WORST_FIRST)
+        .forEach(each ->
+            counts.merge(
+                (each.isOnlyLikely() ? "most likely, " : "") + inWords(each.waiting()),
+                1,
+                Integer::sum));
     List<String> clauses = new ArrayList<>();
-    for (Outlook.Waiting waiting : Outlook.Waiting.values()) {
-      int count = Collections.frequency(worst.values(), waiting);
-      if (count > 0 && (waiting != Outlook.Waiting.HELPS || timeouts.isEmpty())) {
-        clauses.add(inWords(waiting) + (count == held ? "" : " in " + count));
-      }
-    }
+    counts.forEach((words, count) -> clauses.add(words + (count == held ? "" : " in " + count)));
     return (clauses.isEmpty() ? "" : " " + Words.capital(String.join("; ", clauses)) + ".")
         + timeouts;
   }
@@ -158,11 +163,12 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
         + Words.and(brokers.stream().map(Broker::nodeId).sorted().map(String::valueOf).toList());
   }
 
-  private void blocked(SurveyReport report, Page page) throws IOException {
+  private void blocked(SurveyReport report, TransactionFilter filter, Page page)
+      throws IOException {
     List<BlockedPartition> all = report.blocked();
     List<BlockedPartition> shown = all.subList(0, Math.min(most, all.size()));
     for (BlockedPartition blocked : shown) {
-      blocked(blocked, report.brokers().size() > 1 || report.isOfCluster(), page);
+      blocked(blocked, report.brokers().size() > 1 || report.isOfCluster(), filter, page);
     }
     page.blank();
     if (shown.size() < all.size()) {
@@ -182,7 +188,8 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
     }
   }
 
-  private void blocked(BlockedPartition blocked, boolean namesBrokers, Page page)
+  private void blocked(
+      BlockedPartition blocked, boolean namesBrokers, TransactionFilter filter, Page page)
       throws IOException {
     Outlook worst = blocked.worst();
     page.blank();
@@ -201,12 +208,17 @@ public record SurveyRenderer(Paint paint, Printable printable, TextLength detail
       page.item(INDENT, "- ", OutlookWords.holder(outlook) + " " + OutlookWords.waiting(outlook));
     }
     int others = blocked.open().size() - open.size();
+    List<String> sentences = new ArrayList<>();
     if (others > 0) {
-      page.item(
-          INDENT,
-          "- ",
+      sentences.add(
           Figures.count(others, "other transaction is", "other transactions are")
               + " open here: see --verbose.");
+    }
+    if (filter.producerId().isEmpty() && !worst.isYoung()) {
+      OutlookWords.release(blocked.open()).ifPresent(sentences::add);
+    }
+    if (!sentences.isEmpty()) {
+      page.item(INDENT, "- ", String.join(" ", sentences));
     }
     if (blocked.groups() != null && !blocked.groups().isEmpty()) {
       page.item(INDENT, "- ", groups(blocked.groups()));

@@ -119,7 +119,7 @@ public final class TransactionsRenderer {
     return " The one at offset %d %s. If %s is the leader, %s."
         .formatted(
             stuck.get().data().firstOffset(),
-            prospect(stuck.get()),
+            (stuck.get().isOnlyLikely() ? "most likely " : "") + prospect(stuck.get()),
             replica.name(),
             symptom.words());
   }

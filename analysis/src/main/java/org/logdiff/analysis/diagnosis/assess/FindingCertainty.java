@@ -16,6 +16,9 @@ public enum FindingCertainty {
   UNDECIDED;
 
   public static FindingCertainty of(Finding finding) {
+    if (finding.detail().open().isOnlyLikely()) {
+      return PROBABLE;
+    }
     if (finding.replica() == null) {
       return finding.readings().size() > 1 ? UNDECIDED : PROVEN;
     }
@@ -39,7 +42,9 @@ public enum FindingCertainty {
   /** A finding's summary with its certainty, which is known only after the summary is written. */
   public static String summaryOf(Finding finding) {
     if (finding.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY)) {
-      return finding.summary() + ", unless the log changed while its files were copied";
+      return finding.summary()
+          + (finding.detail().open().isOnlyLikely() ? ", or" : ", unless")
+          + " the log changed while its files were copied";
     }
     return of(finding) == PROBABLE && ReplicaStates.isOnlyProbable(finding)
         ? "probably, " + finding.summary()

@@ -20,14 +20,15 @@ import org.logdiff.analysis.report.Finding;
 public record MarkerCertainty(
     FindingCertainty replica, FindingCertainty type, FindingCertainty offset) {
 
-  /** The type of a marker that all replicas lack is either proven or not named. */
-  public static MarkerCertainty onAllReplicas(Lack marker) {
-    return new MarkerCertainty(PROVEN, marker.isKnownMarker() ? PROVEN : UNDECIDED, UNDECIDED);
+  /** The type of a marker that all replicas lack is as certain as its loss, or is not named. */
+  public static MarkerCertainty onAllReplicas(Lack marker, boolean isOnlyLikely) {
+    FindingCertainty loss = isOnlyLikely ? PROBABLE : PROVEN;
+    return new MarkerCertainty(loss, marker.isKnownMarker() ? loss : UNDECIDED, UNDECIDED);
   }
 
   static MarkerCertainty of(Finding finding, Lack marker) {
     if (finding.replica() == null) {
-      return onAllReplicas(marker);
+      return onAllReplicas(marker, finding.detail().open().isOnlyLikely());
     }
     boolean isMissing =
         finding.certainty() == PROVEN

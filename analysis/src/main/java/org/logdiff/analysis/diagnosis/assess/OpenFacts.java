@@ -1,5 +1,6 @@
 package org.logdiff.analysis.diagnosis.assess;
 
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
  *     the outcome
  * @param needsOtherPartitions its other partitions were not read, and may decide the outcome
  * @param isNotAwaited it is running, and the repair of a stuck one must not wait for it
+ * @param provisos the finding is only the most likely answer, and its summary names these
  */
 public record OpenFacts(
     State state,
@@ -42,7 +44,8 @@ public record OpenFacts(
     boolean mayCoordinatorBeDown,
     boolean needsMetadata,
     boolean needsOtherPartitions,
-    boolean isNotAwaited) {
+    boolean isNotAwaited,
+    Set<Proviso> provisos) {
   static final OpenFacts NONE =
       new OpenFacts(
           State.OTHER,
@@ -62,7 +65,8 @@ public record OpenFacts(
           false,
           false,
           false,
-          false);
+          false,
+          Set.of());
 
   /** What the coordinator does with the transaction, as far as the plan depends on it. */
   public enum State {
@@ -101,6 +105,7 @@ public record OpenFacts(
     public boolean needsMetadata = OpenFacts.this.needsMetadata;
     public boolean needsOtherPartitions = OpenFacts.this.needsOtherPartitions;
     public boolean isNotAwaited = OpenFacts.this.isNotAwaited;
+    public Set<Proviso> provisos = OpenFacts.this.provisos;
 
     private Draft() {}
 
@@ -123,8 +128,13 @@ public record OpenFacts(
           mayCoordinatorBeDown,
           needsMetadata,
           needsOtherPartitions,
-          isNotAwaited);
+          isNotAwaited,
+          Set.copyOf(provisos));
     }
+  }
+
+  public boolean isOnlyLikely() {
+    return !provisos.isEmpty();
   }
 
   Draft draft() {

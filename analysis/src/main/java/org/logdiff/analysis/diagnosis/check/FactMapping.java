@@ -3,6 +3,7 @@ package org.logdiff.analysis.diagnosis.check;
 import static java.util.Map.entry;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.function.Consumer;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.OpenFacts.State;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -42,6 +44,14 @@ final class FactMapping {
           entry("COORDINATOR_MAY_BE_DOWN", it -> it.open.mayCoordinatorBeDown = true),
           entry("METADATA_MAY_DECIDE", it -> it.open.needsMetadata = true),
           entry("OTHER_PARTITIONS_MAY_DECIDE", it -> it.open.needsOtherPartitions = true),
+          entry("UNLESS_LATE_DATA", unless(Proviso.LATE_DATA)),
+          entry("UNLESS_CLOCKS_APART", unless(Proviso.CLOCKS_APART)),
+          entry("UNLESS_CLOCK_JUMP", unless(Proviso.CLOCK_JUMP)),
+          entry("UNLESS_OLDER_COORDINATOR_LOG", unless(Proviso.OLDER_COORDINATOR_LOG)),
+          entry("UNLESS_OLDER_PARTITION", unless(Proviso.OLDER_PARTITION)),
+          entry("UNLESS_SKIPPED_SEGMENT", unless(Proviso.SKIPPED_SEGMENT)),
+          entry("UNLESS_WRITTEN_BY_HAND", unless(Proviso.WRITTEN_BY_HAND)),
+          entry("UNLESS_DELETED_TOPIC", unless(Proviso.DELETED_TOPIC)),
           entry("MAY_BE_RUNNING", it -> it.open.state = State.RUNNING),
           entry("COORDINATOR_IS_LATE", it -> it.open.state = State.COORDINATOR_IS_LATE),
           entry("WAITS_FOR_ISR", it -> it.open.state = State.WAITS_FOR_ISR),
@@ -70,6 +80,10 @@ final class FactMapping {
   private FactMapping(List<String> names) {
     unread = new HashSet<>(names);
     unread.removeAll(RETIRED);
+  }
+
+  private static Consumer<FindingDetail.Draft> unless(Proviso proviso) {
+    return it -> it.open.provisos = EnumSet.of(proviso, it.open.provisos.toArray(Proviso[]::new));
   }
 
   static List<String> namesOf(Finding finding) {

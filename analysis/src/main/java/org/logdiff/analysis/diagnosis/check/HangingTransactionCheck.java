@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.check.core.FindingDraft;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaCheck;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
@@ -80,8 +81,12 @@ final class HangingTransactionCheck implements ReplicaCheck {
         findings
             .draft(
                 FindingKind.HANGING_TRANSACTION,
-                "a transaction of producer %d has been open since offset %d, although its coordinator %s"
-                    .formatted(data.producerId(), data.firstOffset(), why))
+                "a transaction of producer %d has been open since offset %d, although its coordinator %s%s"
+                    .formatted(
+                        data.producerId(),
+                        data.firstOffset(),
+                        why,
+                        Proviso.unless(outlook.caveats().provisos())))
             .at(data.firstOffset())
             .of(data.producerId())
             .detail(outlook.detail(false, false))

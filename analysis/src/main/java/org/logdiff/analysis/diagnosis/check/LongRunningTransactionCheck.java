@@ -1,5 +1,6 @@
 package org.logdiff.analysis.diagnosis.check;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,12 +8,16 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.check.core.BatchCheck;
 import org.logdiff.analysis.diagnosis.check.core.ReplicaFindings;
 import org.logdiff.analysis.diagnosis.check.core.WalkedBatch;
 import org.logdiff.analysis.diagnosis.check.core.WalkedLog;
 import org.logdiff.analysis.diagnosis.transaction.InheritedTransactions;
 import org.logdiff.analysis.diagnosis.transaction.ProducerState;
+import org.logdiff.analysis.diagnosis.transaction.health.OpenData;
 import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.snapshot.ProducerEntry;
@@ -64,7 +69,7 @@ final class LongRunningTransactionCheck implements BatchCheck {
   }
 
   @Override
-  public void end(WalkedLog state) {
+  public void end(WalkedLog state) throws IOException {
     for (ProducerState producer : state.openAtEnd(findings.context().replica())) {
       Long since = openAtMs.get(producer.producerId());
       if (since != null
@@ -75,7 +80,12 @@ final class LongRunningTransactionCheck implements BatchCheck {
     }
   }
 
-  private void tell(ProducerState producer, long since) {
+  private void tell(ProducerState producer, long since) throws IOException {
+    Set<Proviso> provisos =
+        OpenData.mayLackSegmentWithMarker(
+                findings.context().replica(), producer.producerId(), producer.openLastOffset())
+            ? Set.of(Proviso.SKIPPED_SEGMENT)
+            : Set.of();
     findings.add(
         findings
             .draft(
@@ -84,7 +94,9 @@ final class LongRunningTransactionCheck implements BatchCheck {
                     + producer.producerId()
                     + " has been open for "
                     + (lastMarker.header().maxTimestamp() - since) / 60_000
-                    + " minutes or more")
+                    + " minutes or more"
+                    + Proviso.unless(provisos))
+            .detail(FindingDetail.of(it -> it.open.provisos = provisos))
             .at(producer.openFirstOffset())
             .of(producer.producerId())
             .sure(Confidence.DERIVED)

@@ -116,6 +116,16 @@ public final class TransactionCoordinatorLog {
     return history == null ? -1 : history.currentAsOfMs();
   }
 
+  /**
+   * Whether a producer's log goes as far as on a broker that had some of its data. That broker may
+   * be a follower that lags, so this is enough to name an outcome, and not to write a marker.
+   */
+  public boolean isCheckpointedWith(long producerId, TopicPartition partition, long dataOffset) {
+    return presentEntryOf(producerId).stream()
+        .flatMap(entry -> coverage().get(entry.log().partition()).checkpoints().stream())
+        .anyMatch(each -> each.highWatermarks().offset(partition).orElse(-1) > dataOffset);
+  }
+
   /** By the number of each partition of the topic that a log dir has. */
   public Map<Integer, StateCoverage> coverage() {
     return Collections.unmodifiableMap(topic.coverage());

@@ -10,6 +10,7 @@ import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.evidence.replica.BrokerId;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Times;
@@ -46,7 +47,7 @@ public final class LossWords {
   /** The same for all losses of one list, as in {@code Missing on broker 2}. */
   String heading() {
     if (isOnAllReplicas()) {
-      return "Missing on all replicas";
+      return (isProbable() ? "Probably missing" : "Missing") + " on all replicas";
     }
     boolean isProbable = isProbable();
     return isBehind()
@@ -84,7 +85,9 @@ public final class LossWords {
               .findFirst()
               .map(effect -> Words.capital(effect.statement()))
               .orElse("The effect is unknown")
-          + (lostKeys.count() == 0 ? "." : " (" + keysInShort() + ").");
+          + (lostKeys.count() == 0 ? "" : " (" + keysInShort() + ")")
+          + Proviso.unless(loss.first().finding().detail().open().provisos())
+          + ".";
     }
     boolean isConditional =
         isProbable()

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.transaction.health.LostOnAllFindings;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
@@ -34,12 +35,29 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements CauseParagraph 
       return Optional.of(Words.capital(Symptom.of(first).words()) + ".");
     }
 
+    boolean isOnAll = isOnAll(first) && !mayHaveEndedElsewhere(first);
     return Optional.of(
-        (isOnAll(first)
+        (isOnAll
                 ? "Whichever broker leads, "
                 : "If " + String.join(" or ", serving(first)) + " is the leader, ")
+            + (first.finding().certainty() == FindingCertainty.PROVEN ? "" : "most likely ")
             + Symptom.of(first).words()
             + ".");
+  }
+
+  /**
+   * Whether only one replica is known to have the transaction open. That replica may be behind, and
+   * a later marker may have ended the transaction on the others.
+   */
+  private boolean mayHaveEndedElsewhere(PlacedFinding placed) {
+    return Symptom.stuckAt(placed.finding()).isPresent()
+        && findings.stream()
+                .filter(each -> each.finding().fingerprint().equals(placed.finding().fingerprint()))
+                .filter(each -> Symptom.stuckAt(each.finding()).isPresent())
+                .flatMap(each -> serving(each).stream())
+                .distinct()
+                .count()
+            == 1;
   }
 
   /** By partition, whether consumers are affected now. */
@@ -102,14 +120,16 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements CauseParagraph 
             + (findings.size() == 1 ? "that marker." : "those markers."));
   }
 
-  private static String point(PlacedFinding placed, boolean namesPartition) {
+  private String point(PlacedFinding placed, boolean namesPartition) {
     Finding finding = placed.finding();
     String id = finding.detail().loss().transactionalId();
     return (namesPartition ? placed.partition() + ": " : "")
         + placed.sentence()
         + (id == null ? "" : " The transactional id is " + id + ".")
         + " "
-        + Words.capital(finding.effects().get(0).statement())
+        + Words.capital(
+            (mayHaveEndedElsewhere(placed) ? "on " + serving(placed).get(0) + ", " : "")
+                + finding.effects().get(0).statement())
         + ".";
   }
 

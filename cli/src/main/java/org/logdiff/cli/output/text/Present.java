@@ -3,6 +3,7 @@ package org.logdiff.cli.output.text;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.report.FindingKind;
@@ -66,6 +67,9 @@ public enum Present {
     }
     if (symptom == Symptom.WRONG_OUTCOME || symptom.isPast() || !MarkersLostOnAll.isOnAll(placed)) {
       return PERHAPS_AFFECTED;
+    }
+    if (placed.finding().certainty() != FindingCertainty.PROVEN) {
+      return PROBABLY_AFFECTED;
     }
     return Symptom.stuckAt(placed.finding()).isPresent() ? STUCK : AFFECTED;
   }

@@ -70,6 +70,7 @@ public final class Timeouts {
   private static String abort(Collection<Timeout> timeouts, boolean mayBeMore) {
     long transactions = timeouts.stream().map(Timeout::producerId).distinct().count();
     String first = Times.readable(timeouts.stream().mapToLong(Timeout::atMs).min().orElseThrow());
+    String last = Times.readable(timeouts.stream().mapToLong(Timeout::atMs).max().orElseThrow());
     String records =
         (mayBeMore ? "at least " : "")
             + Figures.count(timeouts.stream().mapToLong(Timeout::records).sum(), "record");
@@ -83,7 +84,10 @@ public final class Timeouts {
     return transactions == 1
         ? " Unless its producer commits first, the coordinator aborts a transaction at %s, which discards %s."
             .formatted(first, records)
-        : " Unless their producers commit first, the coordinators abort %d transactions from %s on, which discards %s."
-            .formatted(transactions, first, records);
+        : " Unless their producers commit first, the coordinators abort %d transactions %s, which discards %s."
+            .formatted(
+                transactions,
+                first.equals(last) ? "at " + first : "between " + first + " and " + last,
+                records);
   }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.diagnosis.transaction.InheritedLosses;
@@ -141,14 +142,18 @@ public record OpenOnAll(
                 kind,
                 Fingerprint.of(kind, context.partition(), context.topicId(), "", null, heldFrom),
                 null,
-                "a transaction of producer %d is open from offset %d on all replicas%s; %s"
+                "a transaction of producer %d is open from offset %d on all replicas%s; %s%s"
                     .formatted(
                         data.producerId(),
                         data.firstOffset(),
                         isLong(outlook)
-                            ? ", for at least " + outlook.ageMs() / 60_000 + " minutes"
+                            ? (outlook.caveats().isAgeInferred() ? ", most likely" : ",")
+                                + " for at least "
+                                + outlook.ageMs() / 60_000
+                                + " minutes"
                             : "",
-                        prospect.verdict()))
+                        prospect.verdict(),
+                        Proviso.unless(outlook.caveats().provisos())))
             .confidence(Confidence.INFERRED)
             // An abort needs the first offset, which can be below the last stable offset.
             .at(data.firstOffset())

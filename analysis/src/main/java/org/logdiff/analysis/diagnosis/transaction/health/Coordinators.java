@@ -122,17 +122,6 @@ public final class Coordinators {
   }
 
   /**
-   * Whether the coordinator's log goes as far as on a broker that had the data. That broker may be
-   * a follower that lags, so this is enough to name an outcome, and not to write a marker.
-   */
-  static boolean isCheckpointedWith(
-      TransactionCoordinatorLog log, TopicPartition partition, OpenData data) {
-    return log.presentEntryOf(data.producerId()).stream()
-        .flatMap(entry -> log.coverage().get(entry.log().partition()).checkpoints().stream())
-        .anyMatch(each -> each.highWatermarks().offset(partition).orElse(-1) > data.lastOffset());
-  }
-
-  /**
    * Whether the metadata logs of all brokers with a partition of the topic end before an election.
    */
   boolean areCopiedBefore(

@@ -90,7 +90,7 @@ public record LostMarker(
                 replica,
                 FindingKind.MARKER_LOST_ON_ALL_REPLICAS,
                 lackOf(loss),
-                MarkerCertainty.onAllReplicas(lackOf(loss)),
+                MarkerCertainty.onAllReplicas(lackOf(loss), loss.isOnlyLikely()),
                 loss.producerId(),
                 loss.transactionalId(),
                 loss.isDataGone() ? null : loss.offsets(),

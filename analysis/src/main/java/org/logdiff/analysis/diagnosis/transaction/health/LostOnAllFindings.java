@@ -130,6 +130,7 @@ public record LostOnAllFindings(String partition, String topicId, List<Replica> 
         .detail(
             detail
                 .with(it -> {
+                  it.open.provisos = loss.provisos();
                   it.marker.isTransactionGone = loss.isDataGone();
                   it.marker.beginsBelowLogStart |= loss.offsets().first() < loss.logStartOffset();
                   it.marker.endsBelowLogStart = loss.isBelowLogStart();

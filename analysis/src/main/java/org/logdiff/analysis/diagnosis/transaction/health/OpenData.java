@@ -1,11 +1,13 @@
 package org.logdiff.analysis.diagnosis.transaction.health;
 
+import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.evidence.witness.copy.CopyLimits;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
@@ -115,6 +117,25 @@ public record OpenData(
     return signs;
   }
 
+  /**
+   * Whether the copy of a running broker can lack the segment with the marker of some open data. A
+   * later producer snapshot rules that out if it has the transaction open too.
+   */
+  public static boolean mayLackSegmentWithMarker(Replica replica, long producerId, long lastOffset)
+      throws IOException {
+    long openUntil =
+        replica.snapshots().stream()
+            .filter(snapshot ->
+                snapshot.entries().of(producerId).stream()
+                    .anyMatch(each ->
+                        each.hasOpenTransaction() && each.currentTxnFirstOffset() <= lastOffset))
+            .mapToLong(Replica.SnapshotAt::offset)
+            .reduce(lastOffset + 1, Math::max);
+    return replica.gapsBetweenSegments().stream().anyMatch(gap -> gap.last() >= openUntil)
+        && CopyLimits.of(replica, true, List.of())
+            .maySkip(new OffsetRange(openUntil, Long.MAX_VALUE - 1));
+  }
+
   /** Something in the replica's files that bears on the transaction's end. */
   public enum Sign {
     /**
@@ -140,6 +161,13 @@ public record OpenData(
     FETCHED,
     /** The partition has had several leader epochs, perhaps only before the data. */
     LEADER_HAS_CHANGED,
+    /** Another producer's transaction is open too. Only the passes of {@code txns} note that. */
+    OTHERS_OPEN,
+    /**
+     * See {@link OpenData#mayLackSegmentWithMarker}. The comparison asks {@code CopyDoubts}
+     * instead.
+     */
+    SEGMENT_MAY_BE_SKIPPED,
     /** Bytes after its beginning are unreadable. */
     DAMAGE,
     /** Only a producer snapshot shows it, and the broker has a newer one. */

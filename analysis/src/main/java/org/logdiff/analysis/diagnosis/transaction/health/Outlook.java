@@ -2,6 +2,7 @@ package org.logdiff.analysis.diagnosis.transaction.health;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.OpenFacts;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
@@ -57,7 +58,8 @@ public record Outlook(
     Long completedMs,
     boolean isYoung,
     boolean mayBeJoined,
-    Testimony testimony) {
+    Testimony testimony,
+    Caveats caveats) {
 
   /** The worst first. */
   public enum Waiting {
@@ -107,6 +109,10 @@ public record Outlook(
       return waiting;
     }
 
+    boolean isStuck() {
+      return waiting.compareTo(Waiting.OVERDUE) <= 0;
+    }
+
     /** No coordinator has a marker left to write, and the replica is recent enough to show that. */
     boolean isOver() {
       return List.of(FINISHED, LATE_DATA, NOT_RUNNING, FORGOTTEN, MAY_BE_COMMITTED).contains(this);
@@ -119,7 +125,30 @@ public record Outlook(
 
   /** Whether it is known, or likely, that the transaction does not end by itself. */
   public boolean isStuck() {
-    return waiting().compareTo(Waiting.OVERDUE) <= 0;
+    return reason.isStuck();
+  }
+
+  /** Whether the reason is only the most likely one. */
+  public boolean isOnlyLikely() {
+    return !caveats.provisos().isEmpty();
+  }
+
+  /**
+   * A Prepare entry whose append has failed is replicated once the coordinator's followers are
+   * back, and looks like a decision until the coordinator's next entry.
+   */
+  public boolean isOutcomeOnlyLikely() {
+    return isOnlyLikely() || isMarkerPending;
+  }
+
+  /**
+   * When the last timeout of a partition's open transactions passes; empty unless all of them end
+   * by themselves. The consumers wait until then, whatever the earlier aborts release.
+   */
+  public static OptionalLong lastAbortMs(List<Outlook> open) {
+    return open.stream().allMatch(each -> each.waiting() == Waiting.HELPS)
+        ? open.stream().filter(each -> each.abortsAtMs != null).mapToLong(Outlook::abortsAtMs).max()
+        : OptionalLong.empty();
   }
 
   /** Whether it is stuck by a fault, and not by two-phase commit or for lack of replicas. */
@@ -277,7 +306,8 @@ public record Outlook(
         other == reason ? completedMs : null,
         isYoung && other == reason,
         mayBeJoined && other == reason,
-        outcome == null ? testimony : Testimony.NONE);
+        outcome == null ? testimony : Testimony.NONE,
+        other == reason ? caveats : caveats.ofAgeOnly());
   }
 
   /**
@@ -293,6 +323,7 @@ public record Outlook(
                 it -> {
                   it.open.wasOutcomeSought = true;
                   it.open.state = state();
+                  it.open.provisos = caveats.provisos();
                   it.open.isFromRunningBroker = data.has(OpenData.Sign.FETCHED);
                   it.open.isCommitted =
                       Boolean.TRUE.equals(isCommitted) && waiting() != Waiting.HELPS;

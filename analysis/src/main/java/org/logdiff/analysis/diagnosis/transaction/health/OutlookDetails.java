@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.diagnosis.transaction.health.CoordinatorState.Phase;
 import org.logdiff.analysis.diagnosis.transaction.health.OpenData.Sign;
@@ -49,11 +50,13 @@ final class OutlookDetails {
   private final CoordinatorState coordinator;
   private final Reason reason;
   private final List<LostOnAll> lost;
+  private final Set<Proviso> provisos;
 
-  OutlookDetails(OutlookFacts facts, Reason reason, List<LostOnAll> lost) {
+  OutlookDetails(OutlookFacts facts, Reason reason, List<LostOnAll> lost, Set<Proviso> provisos) {
     this.facts = facts;
     this.reason = reason;
     this.lost = lost;
+    this.provisos = provisos;
     evidence = facts.evidence();
     data = facts.data();
     coordinator = facts.coordinator();
@@ -90,7 +93,31 @@ final class OutlookDetails {
         reason == Reason.BELOW_MIN_ISR ? known(facts.owners().lastCompleteEntryMs()) : null,
         !mayBeJoined && isYoung(),
         mayBeJoined,
-        outcome == null ? facts.suspected().testimony() : Testimony.NONE);
+        outcome == null ? facts.suspected().testimony() : Testimony.NONE,
+        new Caveats(
+            provisos, isAgeInferred(isCurrent), reason == Reason.RUNNING && mayBeginLate()));
+  }
+
+  /** The coordinator's own later entries show that its transaction was still running. */
+  private boolean isAgeInferred(boolean isCurrent) {
+    long provenMs =
+        Math.max(
+            evidence.age().proven().asOfMs(),
+            isCurrent ? evidence.log().currentAsOfMs(data.producerId()) : -1);
+    return reason.waiting() != Waiting.UNKNOWN
+        && evidence.age().asOfMs() > provenMs + OutlookJudge.CLOCKS_APART_MS;
+  }
+
+  /** No broker takes late data from a client of transaction.version=2 (KIP-890). */
+  private boolean mayBeginLate() {
+    CoordinatorEntry entry = coordinator.entry();
+    WriteTime first = data.first();
+    boolean isDatedWithin =
+        first.timestampMs() >= entry.startMs() - OutlookJudge.CLOCKS_APART_MS
+            && first.timestampMs() <= entry.timeoutAtMs() + OutlookJudge.CLOCKS_APART_MS;
+    return !entry.speaksProtocol2()
+        && !isDatedWithin
+        && first.brokerBeforeMs() < entry.startMs() - OutlookJudge.CLOCKS_APART_MS;
   }
 
   private boolean hasDeadline() {

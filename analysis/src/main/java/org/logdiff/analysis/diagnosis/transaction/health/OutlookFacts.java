@@ -1,7 +1,10 @@
 package org.logdiff.analysis.diagnosis.transaction.health;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.transaction.InheritedLosses;
 import org.logdiff.analysis.diagnosis.transaction.health.CoordinatorState.Phase;
 import org.logdiff.analysis.diagnosis.transaction.health.OpenData.Sign;
@@ -56,7 +59,9 @@ record OutlookFacts(
     List<MissingState> missing =
         evidence.coordinators().missing(log, partition, data, evidence.age());
     SuspectedLosses suspected = SuspectedLosses.of(evidence, data, missing.isEmpty());
-    boolean isLogNewer = missing.isEmpty() || Coordinators.isCheckpointedWith(log, partition, data);
+    boolean isLogNewer =
+        missing.isEmpty()
+            || log.isCheckpointedWith(data.producerId(), partition, data.lastOffset());
     return new OutlookFacts(
         evidence,
         data,
@@ -211,7 +216,65 @@ record OutlookFacts(
     return suspected.parts().stream()
         .filter(each -> isConfirmed(each, otherwise))
         .map(each -> each.isCommit() == null ? each.withOutcome(onlyOutcome) : each)
+        .map(each -> each.without(proviso -> isRuledOut(proviso, each)))
         .toList();
+  }
+
+  /** The ages of the copies are known only here. */
+  private boolean isRuledOut(Proviso proviso, LostOnAll loss) {
+    return switch (proviso) {
+      case CLOCKS_APART ->
+          loss.completedMs() != null
+              && (isSurelyNewerThan(loss.completedMs())
+                  || evidence.age().proven().asOfMs()
+                      > loss.completedMs() + OutlookJudge.CLOCKS_APART_MS);
+      case OLDER_COORDINATOR_LOG -> coordinator.missing().isEmpty();
+      default -> false;
+    };
+  }
+
+  /** What else would explain an answer of the first table. */
+  Set<Proviso> provisosOf(Reason first) {
+    Set<Proviso> provisos = EnumSet.noneOf(Proviso.class);
+    boolean isLateByClocks =
+        (first == Reason.LATE_DATA || first == Reason.NOT_RUNNING)
+            && isCoordinated()
+            && isOngoing()
+            && data.epochOfMarkerBefore() <= data.firstEpoch()
+            && !data.hasSeveralEpochs();
+    if (isLateByClocks) {
+      provisos.add(Proviso.CLOCK_JUMP);
+    }
+    if (first == Reason.FINISHED && end.isEmpty() && mayHaveBegunSinceRead()) {
+      provisos.add(Proviso.LATE_DATA);
+    }
+    return provisos;
+  }
+
+  /** Whether the data's owner may be a transaction that began after the replica was read. */
+  private boolean mayHaveBegunSinceRead() {
+    return evidence.recheck() == Recheck.STILL_OPEN
+        && !owners.match().isByEpoch()
+        && owners
+            .match()
+            .lastDecided()
+            .filter(last -> mayBeAfterRead(last.times().startMs()))
+            .isPresent();
+  }
+
+  /**
+   * Whether a transaction that can have had the data may have lost its marker. A change of leader
+   * after the replica was read is not in its log.
+   */
+  boolean mayHaveLostMarker() {
+    return !owners.areNone()
+        && owners.isMarkerLikelyDue()
+        && (data.hasSeenLeaderChange()
+            || (evidence.recheck() == Recheck.STILL_OPEN && mayBeAfterRead(owners.completedMs())));
+  }
+
+  private boolean mayBeAfterRead(long ms) {
+    return evidence.age().asOfMs() <= ms + OutlookJudge.CLOCKS_APART_MS;
   }
 
   private boolean isConfirmed(LostOnAll loss, Reason otherwise) {

@@ -2,8 +2,10 @@ package org.logdiff.analysis.diagnosis.transaction.health;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.diagnosis.transaction.health.Coordinators.Ownership;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook.Reason;
@@ -56,6 +58,11 @@ public final class OutlookJudge {
       Coordinators coordinators,
       List<LostOnAll> lostOnAll) {
 
+    Evidence with(ReplicaAge other) {
+      return new Evidence(
+          partition, other, isInUse, recheck, shortIsr, history, log, coordinators, lostOnAll);
+    }
+
     Stream<LostOnAll> openLossesOf(OpenData data) {
       return lostOnAll.stream()
           .filter(each -> each.producerId() == data.producerId() && each.isOpen());
@@ -82,8 +89,29 @@ public final class OutlookJudge {
   public Outlook judge(Optional<End> end) {
     OutlookFacts all = facts.with(end);
     Reason first = OutlookTable.firstAnswer(all);
-    return new OutlookDetails(all, OutlookTable.corrected(all, first), all.confirmedLosses(first))
-        .outlook();
+    Reason reason = OutlookTable.corrected(all, first);
+    Set<Proviso> provisos = all.provisosOf(first);
+    if (reason.isStuck() && restsOnTimeOfMetadata(all, reason)) {
+      provisos.add(Proviso.OLDER_PARTITION);
+    }
+    if (reason.isStuck() && all.data().has(OpenData.Sign.SEGMENT_MAY_BE_SKIPPED)) {
+      provisos.add(Proviso.SKIPPED_SEGMENT);
+    }
+    List<LostOnAll> lost =
+        all.confirmedLosses(first).stream().map(each -> each.and(provisos)).toList();
+    lost.forEach(each -> provisos.addAll(each.provisos()));
+    return new OutlookDetails(all, reason, lost, provisos).outlook();
+  }
+
+  /** Whether the tables give another answer if only the partition's own log shows its age. */
+  private static boolean restsOnTimeOfMetadata(OutlookFacts facts, Reason reason) {
+    ReplicaAge age = facts.evidence().age();
+    if (age.proven().asOfMs() == age.asOfMs()) {
+      return false;
+    }
+    OutlookFacts proven =
+        OutlookFacts.of(facts.evidence().with(age.proven()), facts.data()).with(facts.end());
+    return OutlookTable.corrected(proven, OutlookTable.firstAnswer(proven)) != reason;
   }
 
   /**

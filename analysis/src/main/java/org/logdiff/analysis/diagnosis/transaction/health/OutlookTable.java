@@ -36,7 +36,8 @@ final class OutlookTable {
               Fate.NONE_DUE,
               it ->
                   it.data().epochOfMarkerBefore() == it.data().firstEpoch()
-                      && !it.owners().mayBeDropped()),
+                      && !it.owners().mayBeDropped()
+                      && !it.mayHaveLostMarker()),
           byFate(Reason.NOT_RUNNING, Fate.NONE_DUE),
           coordinated(Reason.COORDINATOR_OFFLINE, CoordinatorState::isDown),
           coordinated(Reason.BELOW_MIN_ISR, it -> !it.refusingIsrs().isEmpty()),

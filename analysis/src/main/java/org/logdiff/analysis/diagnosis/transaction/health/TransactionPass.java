@@ -365,6 +365,12 @@ public final class TransactionPass {
     if (!open.hasData && InheritedTransactions.mayBeOutdated(replica)) {
       open.signs.add(OpenData.Sign.OUTDATED_SNAPSHOT);
     }
+    if (OpenData.mayLackSegmentWithMarker(replica, open.producerId, open.lastOffset)) {
+      open.signs.add(OpenData.Sign.SEGMENT_MAY_BE_SKIPPED);
+    }
+    if (running.size() > 1) {
+      open.signs.add(OpenData.Sign.OTHERS_OPEN);
+    }
     if (open.hasData && !replica.lastStop().isKnownClean()) {
       open.signs.add(OpenData.Sign.END_MAY_BE_LOST);
     }

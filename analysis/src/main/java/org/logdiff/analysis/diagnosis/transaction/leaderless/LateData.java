@@ -1,5 +1,6 @@
 package org.logdiff.analysis.diagnosis.transaction.leaderless;
 
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll.Doubt;
 import org.logdiff.analysis.evidence.witness.alignment.LoggedTransaction;
 import org.logdiff.analysis.evidence.witness.alignment.Match;
@@ -13,6 +14,8 @@ final class LateData implements OtherCause {
   static final String NOT_LATE =
       "the data did not arrive after its own marker, which brokers refuse by default from Kafka 3.6 on";
 
+  private static final Verdict UNLIKELY = Verdict.ruledOutIf(NOT_LATE).unless(Proviso.LATE_DATA);
+
   @Override
   public Verdict judge(UnmarkedData suspect) {
     Match match = suspect.match();
@@ -20,7 +23,7 @@ final class LateData implements OtherCause {
       return Verdict.RULED_OUT;
     }
     if (isUnlikely(suspect)) {
-      return Verdict.ruledOutIf(NOT_LATE);
+      return UNLIKELY;
     }
     boolean mayHaveOwner = match.mayBeRemoved() || match.lastDecided().isPresent();
     LeaderHistory history = suspect.history();
@@ -39,7 +42,7 @@ final class LateData implements OtherCause {
     if (!mayHaveOwner || !(hasKnownCause || maySkip)) {
       return Verdict.EXPLAINS;
     }
-    return hasKnownCause ? Verdict.ruledOutIf(NOT_LATE) : Verdict.leaves(Doubt.MAY_BE_LATE_DATA);
+    return hasKnownCause ? UNLIKELY : Verdict.leaves(Doubt.MAY_BE_LATE_DATA);
   }
 
   static boolean isPossible(UnmarkedData suspect) {

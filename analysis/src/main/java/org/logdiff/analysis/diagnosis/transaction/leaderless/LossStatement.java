@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.transaction.CoordinatorWord;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.InterruptedData.Stretch;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll.Doubt;
@@ -22,7 +23,7 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
   /**
    * @param assumed to rule out the other causes
    */
-  LostOnAll with(Doubt doubt, Set<String> assumed) {
+  LostOnAll with(Doubt doubt, Set<String> assumed, Set<Proviso> provisos) {
     InterruptedData data = suspect.data();
     Match match = suspect.match();
     boolean mayBeLate = LateData.isPossible(suspect) && !LateData.isUnlikely(suspect);
@@ -56,11 +57,9 @@ record LossStatement(LostOnAllJudge evidence, UnmarkedData suspect) {
         data.nextMarker(),
         doubt,
         cause.event(),
-        cause.sentence()
-            + (mayBeLate && !data.isOpen()
-                ? " Data that arrived after its own marker is not ruled out."
-                : ""),
+        cause.sentence(),
         proof(cause, sibling, assumed, testimony(isCommit.isPresent(), doubt)),
+        Set.copyOf(provisos),
         null);
   }
 

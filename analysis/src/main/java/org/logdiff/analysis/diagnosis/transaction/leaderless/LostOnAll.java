@@ -2,7 +2,12 @@ package org.logdiff.analysis.diagnosis.transaction.leaderless;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.transaction.Outcomes;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Exhibit;
@@ -26,6 +31,7 @@ import org.logdiff.format.privacy.Shown;
  * @param nextMarker the later marker that has decided the records; null while they are open, and if
  *     it is unknown. Its offset is -1 if it is compacted away too
  * @param cause a sentence
+ * @param provisos under which no marker is lost, or one of the other type
  * @param ifLogIsNewer what holds instead if the coordinator's log is known to be newer than the
  *     data; null if the same
  */
@@ -43,6 +49,7 @@ public record LostOnAll(
     LifeEvent event,
     String cause,
     Proof proof,
+    Set<Proviso> provisos,
     LostOnAll ifLogIsNewer) {
 
   /** What remains to be shown. Of open data, {@code OutlookJudge} may have the evidence. */
@@ -89,14 +96,33 @@ public record LostOnAll(
   }
 
   public LostOnAll withOutcome(Boolean outcome) {
-    return with(outcome, ifLogIsNewer);
+    return with(outcome, provisos, ifLogIsNewer);
+  }
+
+  /** Whether the loss is only the most likely answer. */
+  public boolean isOnlyLikely() {
+    return !provisos.isEmpty();
+  }
+
+  public LostOnAll and(Set<Proviso> more) {
+    return with(
+        isCommit,
+        Stream.concat(provisos.stream(), more.stream()).collect(Collectors.toUnmodifiableSet()),
+        ifLogIsNewer);
+  }
+
+  public LostOnAll without(Predicate<Proviso> isRuledOut) {
+    return with(
+        isCommit,
+        provisos.stream().filter(isRuledOut.negate()).collect(Collectors.toUnmodifiableSet()),
+        ifLogIsNewer);
   }
 
   LostOnAll orIfLogIsNewer(LostOnAll other) {
-    return with(isCommit, other);
+    return with(isCommit, provisos, other);
   }
 
-  private LostOnAll with(Boolean outcome, LostOnAll other) {
+  private LostOnAll with(Boolean outcome, Set<Proviso> remaining, LostOnAll other) {
     return new LostOnAll(
         producerId,
         transactionalId,
@@ -111,6 +137,7 @@ public record LostOnAll(
         event,
         cause,
         proof,
+        remaining,
         other);
   }
 
@@ -170,17 +197,18 @@ public record LostOnAll(
 
   /** The missing marker, as a clause. */
   public String summary() {
-    return "all replicas lack the %s marker for %s, producer %d"
+    return "all replicas lack the %s marker for %s, producer %d%s"
         .formatted(
             isCommit == null ? "COMMIT or ABORT" : type(isCommit),
             (isDataGone ? "records that are gone from " : "") + offsetsInWords(),
-            producerId);
+            producerId,
+            Proviso.unless(provisos));
   }
 
   /** What read_committed consumers get, as a clause. */
   public String effect() {
     if (isDataGone) {
-      return "unless an operator wrote that marker in time, a later %s%s %s its records within %s, which are gone from the log by now"
+      return "a later %s%s %s its records within %s, which are gone from the log by now"
           .formatted(
               type(nextMarker.isCommit()),
               nextMarker.offset() < 0 ? "" : " at offset " + nextMarker.offset(),

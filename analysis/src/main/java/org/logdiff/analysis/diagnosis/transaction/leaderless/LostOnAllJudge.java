@@ -2,12 +2,15 @@ package org.logdiff.analysis.diagnosis.transaction.leaderless;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.assess.Invariant;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.transaction.CoordinatorWord;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.InterruptedData.Remains;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.InterruptedData.Stretch;
@@ -77,7 +80,7 @@ public record LostOnAllJudge(
               log.sequenceOf(data.producerId(), partition),
               data.batches(),
               history,
-              copiedUpToOffset(data));
+              copiedUpToOffset(data, 0));
       if (data.remains() == Remains.NOTHING) {
         losses.addAll(new SkipsWithoutData(this, data, alignment).find());
       } else {
@@ -115,8 +118,8 @@ public record LostOnAllJudge(
    * Up to where the batches are taken to be older than the copy of the coordinator's log. A finding
    * names that assumption, and {@code Coordinators} proves it before a marker is planned.
    */
-  private long copiedUpToOffset(InterruptedData data) {
-    long copiedMs = log.currentAsOfMs(data.producerId());
+  private long copiedUpToOffset(InterruptedData data, long marginMs) {
+    long copiedMs = log.currentAsOfMs(data.producerId()) - marginMs;
     long byClocks =
         LongStream.concat(
                 LongStream.of(ClockSkew.lastMarkerBy(copiedMs, data.batches())),
@@ -171,6 +174,7 @@ public record LostOnAllJudge(
   private Optional<LostOnAll> judge(UnmarkedData aligned) {
     UnmarkedData suspect = aligned.with(new SecondWitnesses(aligned).match());
     Set<String> assumptions = new LinkedHashSet<>();
+    Set<Proviso> provisos = EnumSet.noneOf(Proviso.class);
     Doubt doubt = Doubt.NONE;
     for (OtherCause cause : OTHER_CAUSES) {
       OtherCause.Verdict verdict = cause.judge(suspect);
@@ -178,9 +182,24 @@ public record LostOnAllJudge(
         return Optional.empty();
       }
       assumptions.addAll(verdict.assumptions());
+      provisos.addAll(verdict.provisos());
       doubt = doubt == Doubt.NONE ? verdict.doubt() : doubt;
     }
-    return Optional.of(new LossStatement(this, suspect).with(doubt, assumptions));
+    if (mayBeNewerThanLog(suspect)) {
+      provisos.add(Proviso.OLDER_COORDINATOR_LOG);
+    }
+    return Optional.of(new LossStatement(this, suspect).with(doubt, assumptions, provisos));
+  }
+
+  /** Whether only equal clocks keep the data from a transaction that the copied log lacks. */
+  private boolean mayBeNewerThanLog(UnmarkedData suspect) {
+    long producerId = suspect.data().producerId();
+    long offset = suspect.last().offsets().last();
+    return suspect.match().isLogged()
+        && suspect.match().assumptions().contains(TransactionAlignment.COPIED_LATER)
+        && offset > copiedUpToOffset(suspect.data(), Invariant.CLOCKS_APART_MS)
+        && ends.stream().noneMatch(ReplicaEnd::isFetched)
+        && !log.isCheckpointedWith(producerId, partition, offset);
   }
 
   /** Null if unknown. */

@@ -3,6 +3,7 @@ package org.logdiff.analysis.diagnosis.transaction.leaderless;
 import java.util.List;
 import java.util.function.Predicate;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.InterruptedData.Stretch;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory.Outage;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll.Doubt;
@@ -37,10 +38,10 @@ final class MarkerNotCopied implements OtherCause {
     Predicate<LoggedTransaction> isOlder =
         owner -> isFarOlderThanCopy(suspect, owner) || hasEndedInOutage(suspect, owner);
     if (suspect.isEachOwner(isOlder)) {
-      return Verdict.ruledOutIf(ClockSkew.ASSUMED);
+      return Verdict.ruledOutIf(ClockSkew.ASSUMED).unless(Proviso.CLOCKS_APART);
     }
     return suspect.isEachOwner(isOlder.or(owner -> isLackedByFollowerInSync(suspect, owner)))
-        ? Verdict.ruledOutIf(ClockSkew.ASSUMED, COPIED_TOGETHER)
+        ? Verdict.ruledOutIf(ClockSkew.ASSUMED, COPIED_TOGETHER).unless(Proviso.CLOCKS_APART)
         : Verdict.leaves(Doubt.MAY_STILL_COME);
   }
 

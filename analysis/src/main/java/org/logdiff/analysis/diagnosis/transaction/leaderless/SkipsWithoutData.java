@@ -2,12 +2,14 @@ package org.logdiff.analysis.diagnosis.transaction.leaderless;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.InterruptedData.Marker;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory.Outage;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll.Doubt;
@@ -279,6 +281,19 @@ record SkipsWithoutData(
         cause.event(),
         cause.sentence(),
         proof,
+        provisos(retried.isPresent(), line.isPresent()),
         null);
+  }
+
+  /** A marker that an operator wrote has left no trace here. The metadata log dates the topic. */
+  private Set<Proviso> provisos(boolean isRetried, boolean isLogged) {
+    Set<Proviso> provisos = EnumSet.of(Proviso.WRITTEN_BY_HAND);
+    if (isRetried) {
+      provisos.add(Proviso.LATE_DATA);
+    }
+    if (isLogged && evidence.history().events().isEmpty()) {
+      provisos.add(Proviso.DELETED_TOPIC);
+    }
+    return Set.copyOf(provisos);
   }
 }

@@ -67,6 +67,9 @@ class BusyProducersLawTest {
     System.out.println(totals);
     assertEquals(Map.of(), wrongs);
     assertTrue(
+        totals.getOrDefault(Count.LOSS_MOST_LIKELY, 0) < totals.get(Count.LOSS_PROVEN) / 3,
+        totals.toString());
+    assertTrue(
         totals.get(Count.SKIPPED_AND_OPEN_NAMED) > totals.get(Count.SKIPPED_AND_OPEN) / 2,
         totals.toString());
   }

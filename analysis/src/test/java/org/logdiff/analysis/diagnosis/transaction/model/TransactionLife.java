@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,9 +34,11 @@ import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.transaction.health.LostMarker;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook.Reason;
@@ -51,6 +55,7 @@ import org.logdiff.analysis.diagnosis.transaction.survey.TransactionSurvey;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.witness.alignment.ClockSkew;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
@@ -75,6 +80,7 @@ public final class TransactionLife {
     WRONG_LACKS_MARKER,
     WRONG_OUTCOME,
     WRONG_AGE,
+    WRONG_OVERDUE,
     WRONG_YOUNG,
     WRONG_UNSAVED_RECORDS,
     WRONG_NOT_LISTED,
@@ -86,6 +92,11 @@ public final class TransactionLife {
     WRONG_LATE_DATA,
     WRONG_WAITING_FOR_JOINED,
     WRONG_CONSISTENT_WITH_JOINED,
+    WRONG_CERTAINTY,
+    LOSS_PROVEN,
+    LOSS_MOST_LIKELY,
+    STUCK_PROVEN,
+    STUCK_MOST_LIKELY,
     JOINED,
     OF_ONE_TRANSACTION,
     OF_ONE_TRANSACTION_TAKEN_FOR_JOINED,
@@ -140,6 +151,10 @@ public final class TransactionLife {
   private final List<Runnable> atEnd = new ArrayList<>();
   private int fetches;
   private long copiesBeganAt;
+  private long firstStateCopiedAt = Long.MAX_VALUE;
+
+  /** The partitions that were copied from some broker long before its metadata log. */
+  private final Set<ModelLog> copiedBeforeMetadata = new HashSet<>();
 
   /** See {@link JoinedData}; as of the beginning of the latest copy or fetch. */
   private Set<Batch> joined = Set.of();
@@ -217,6 +232,8 @@ public final class TransactionLife {
 
   private void askAndRepair() throws IOException {
     Set<Abort> advised = askCopies();
+    copiedBeforeMetadata.clear();
+    firstStateCopiedAt = Long.MAX_VALUE;
     cluster.live(random.nextInt(6));
     if (!advised.isEmpty()) {
       // The abort's precondition: the running cluster is asked again, and has the same answer.
@@ -299,13 +316,24 @@ public final class TransactionLife {
       List<Copying> items = new ArrayList<>();
       items.add(() -> files.copyCheckpoints(node));
       if (hasMetadata) {
-        items.add(() -> files.copyMetadata(node));
+        items.add(() -> {
+          files.copyMetadata(node);
+          for (ModelLog log : cluster.data) {
+            Seen earlier = seen.get(log.name + "@" + node);
+            if (earlier != null && cluster.now - earlier.at() > CLOCKS_APART_MS) {
+              copiedBeforeMetadata.add(log);
+            }
+          }
+        });
       }
       for (ModelLog log : cluster.logs()) {
         if (log.replicas.contains(node)) {
           items.add(() -> {
             cluster.story.add("    copy of " + log.name + " on " + node);
             seen.put(log.name + "@" + node, seen(log, files.copy(node, log)));
+            if (cluster.states.contains(log)) {
+              firstStateCopiedAt = Math.min(firstStateCopiedAt, cluster.now);
+            }
           });
         }
       }
@@ -567,7 +595,14 @@ public final class TransactionLife {
   private void judgeLostMarkers(SurveyReport report, Map<String, Seen> seen) {
     Set<Batch> named = new HashSet<>();
     for (LostMarker lost : report.lostMarkers()) {
-      named.addAll(judgeLoss(lost.partition(), lost.producerId(), lost.data(), lost.lack()));
+      named.addAll(
+          judgeLoss(
+              lost.partition(),
+              lost.producerId(),
+              lost.data(),
+              lost.lack(),
+              lost.summary(),
+              lost.certainty().replica()));
     }
     for (Batch batch : cluster.skipped) {
       for (Seen replica : seen.values()) {
@@ -595,8 +630,20 @@ public final class TransactionLife {
   /**
    * Returns the batches of the loss. Without an outcome, the finding assumes that none came late.
    */
-  private List<Batch> judgeLoss(String partition, long producerId, OffsetRange offsets, Lack lack) {
-    cluster.story.add("    all replicas of " + partition + " lack " + lack + " for " + offsets);
+  private List<Batch> judgeLoss(
+      String partition,
+      long producerId,
+      OffsetRange offsets,
+      Lack lack,
+      String summary,
+      FindingCertainty certainty) {
+    cluster.story.add("    in " + partition + ", " + summary);
+    List<Proviso> provisos =
+        Stream.of(Proviso.values())
+            .filter(each -> summary.contains(Proviso.unless(Set.of(each)).replace(", unless", "")))
+            .toList();
+    count(Count.WRONG_CERTAINTY, provisos.isEmpty() != (certainty == FindingCertainty.PROVEN));
+    count(provisos.isEmpty() ? Count.LOSS_PROVEN : Count.LOSS_MOST_LIKELY, true);
     if (offsets == null) {
       count(
           Count.WRONG_LOST_ON_ALL,
@@ -611,6 +658,9 @@ public final class TransactionLife {
         cluster.log(partition).batches.stream()
             .filter(each -> each.producerId() == producerId && offsets.contains(each.offset()))
             .toList();
+    if (isExcused(provisos, cluster.log(partition), data)) {
+      return data;
+    }
     List<Batch> registered = data.stream().filter(each -> each.transaction() != null).toList();
     // Late data that joins a transaction without a marker looks like a retried batch of that
     // transaction.
@@ -636,6 +686,29 @@ public final class TransactionLife {
     return data;
   }
 
+  /**
+   * An answer with a proviso is false as it is worded only if none of those events has happened.
+   */
+  private boolean isExcused(Collection<Proviso> provisos, ModelLog log, List<Batch> data) {
+    return provisos.stream()
+        .anyMatch(proviso ->
+            switch (proviso) {
+              case LATE_DATA ->
+                  data.stream().anyMatch(each -> !each.isMarker() && each.transaction() == null);
+              case CLOCKS_APART -> {
+                LongSummaryStatistics errors =
+                    IntStream.range(0, 5)
+                        .mapToLong(node -> cluster.clockOf(node, 0))
+                        .summaryStatistics();
+                yield errors.getMax() - errors.getMin() > ClockSkew.ASSUMED_MS;
+              }
+              case OLDER_COORDINATOR_LOG ->
+                  data.stream().anyMatch(each -> each.at() > firstStateCopiedAt);
+              case OLDER_PARTITION -> copiedBeforeMetadata.contains(log);
+              case CLOCK_JUMP, SKIPPED_SEGMENT, WRITTEN_BY_HAND, DELETED_TOPIC -> false;
+            });
+  }
+
   private static boolean isOpen(Batch data, View view) {
     return view.open().getOrDefault(data.producerId(), List.of()).contains(data);
   }
@@ -647,6 +720,8 @@ public final class TransactionLife {
     boolean isSkipped = data.stream().anyMatch(cluster.skipped::contains);
     boolean hangs = !replica.owed().contains(first.producerId());
     Waiting waiting = outlook.waiting();
+    boolean isExcused = isExcused(outlook.caveats().provisos(), log, data);
+    count(outlook.isOnlyLikely() ? Count.STUCK_MOST_LIKELY : Count.STUCK_PROVEN, outlook.isStuck());
     Count kind =
         isOfCluster
             ? hangs ? Count.HANGING_IN_CLUSTER : Count.HEALTHY_IN_CLUSTER
@@ -669,7 +744,7 @@ public final class TransactionLife {
         Count.WRONG_WAITING_DOES_NOT_HELP,
         outlook.reason() == Reason.BELOW_MIN_ISR
             ? !wasOfflineSince(log, first.at() - CLOCKS_APART_MS)
-            : waiting == Waiting.DOES_NOT_HELP && !isLate && !isSkipped);
+            : waiting == Waiting.DOES_NOT_HELP && !isLate && !isSkipped && !isExcused);
     count(
         Count.WRONG_LATE_DATA,
         outlook.reason() == Reason.LATE_DATA && !isLate && first.offset() >= log.startOffset);
@@ -677,6 +752,7 @@ public final class TransactionLife {
     count(
         Count.WRONG_LACKS_MARKER,
         !isSkipped
+            && !isExcused
             && Set.of(Reason.FINISHED, Reason.MARKER_MISSED, Reason.CLEANER_PASSED)
                 .contains(outlook.reason()));
     long beganAt = isLate ? first.at() : first.transaction().beganAt;
@@ -685,8 +761,20 @@ public final class TransactionLife {
         outlook.ageMs() != null
             && (!isLate || waiting != Waiting.HELPS)
             && outlook.abortsAtMs() == null
+            && !(outlook.caveats().isAgeInferred() && copiedBeforeMetadata.contains(log))
             && outlook.ageMs() > openUntil(first, log) - beganAt + CLOCKS_APART_MS);
-    if (outlook.isCommitted() != null) {
+    // The shortest timeout in this model is a minute.
+    count(
+        Count.WRONG_OVERDUE,
+        waiting == Waiting.OVERDUE
+            && !isExcused
+            && !isLate
+            && !isSkipped
+            && openUntil(first, log) - beganAt
+                < (outlook.reason() == Reason.TOO_OLD
+                    ? 15 * ModelCluster.MINUTE - CLOCKS_APART_MS
+                    : ModelCluster.MINUTE));
+    if (outlook.isCommitted() != null && !isExcused) {
       atEnd.add(() ->
           count(
               Count.WRONG_OUTCOME,
@@ -724,6 +812,7 @@ public final class TransactionLife {
             : Count.WRONG_YOUNG,
         outlook.isYoung()
             && hangs
+            && !(isLate && outlook.caveats().mayBeginLate())
             && (isOfCluster ? replica.at() : copiesBeganAt) - first.at()
                 > YoungTransactions.MOST_AGE_MS + CLOCKS_APART_MS);
     count(
@@ -794,7 +883,9 @@ public final class TransactionLife {
                         target.partition(),
                         each.producerId(),
                         LossDetail.recordsOf(each).orElse(null),
-                        KindTable.of(each).lack())));
+                        KindTable.of(each).lack(),
+                        each.summary(),
+                        each.certainty())));
     List<ActionType> types = plan.actions().stream().map(Action::type).toList();
     count(
         Count.WRONG_ORDER_OF_STEPS,

@@ -79,6 +79,24 @@ class TransactionLifeTest {
     assertTrue(life.counts().containsKey(Count.JOINED), life.story());
   }
 
+  /**
+   * The files fit a likelier history than the true one, so the answer must name the exception or
+   * leave that detail out. A partition is copied long before the metadata log (the first eight).
+   * Late data joins a transaction (seven), or is open at a change of leader (five). A marker is
+   * skipped between the fetches (three). The clocks are seconds apart (two).
+   */
+  @ParameterizedTest
+  @ValueSource(
+      ints = {
+        6350, 6572, 7725, 10781, -26160643, -26160884, -27010815, -27010880, -26160015, -26160269,
+        -27010631, -27020342, -27020411, -27030028, -27040075, -27010400, -27011099, -27011380,
+        -27030410, -26160288, -27010621, -27030612, -27040681, -27030693, -26160350
+      })
+  void misleadingFilesGetNoAnswerThatIsFalseAsItIsWorded(int seed) throws IOException {
+    TransactionLife life = TransactionLife.of(seed, work);
+    assertEquals(List.of(), life.wrongs(), life.story());
+  }
+
   @Test
   void answersComeTrueAndPlansDoNoHarm() throws IOException {
     Map<Count, Integer> totals = new EnumMap<>(Count.class);
@@ -88,6 +106,9 @@ class TransactionLifeTest {
       life.counts().forEach((count, times) -> totals.merge(count, times, Integer::sum));
     }
     assertTrue(totals.get(Count.ABORTS_CARRIED_OUT) > LIVES / 4, totals.toString());
+    assertTrue(
+        totals.getOrDefault(Count.STUCK_MOST_LIKELY, 0) < totals.get(Count.STUCK_PROVEN) / 4,
+        totals.toString());
     assertTrue(
         totals.get(Count.HANGING_IN_COPIES_UNDECIDED) < totals.get(Count.HANGING_IN_COPIES) * 0.7,
         totals.toString());

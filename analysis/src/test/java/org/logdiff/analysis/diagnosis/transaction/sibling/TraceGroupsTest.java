@@ -87,7 +87,7 @@ class TraceGroupsTest {
               ended.broker(),
               FindingKind.MARKER_LOST_ON_ALL_REPLICAS,
               lack,
-              MarkerCertainty.onAllReplicas(lack),
+              MarkerCertainty.onAllReplicas(lack, false),
               1L,
               null,
               ended.data().offsets(),

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -49,8 +50,11 @@ import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.diagnosis.transaction.health.AbortCause;
+import org.logdiff.analysis.diagnosis.transaction.health.Caveats;
 import org.logdiff.analysis.diagnosis.transaction.health.HealthFigures;
 import org.logdiff.analysis.diagnosis.transaction.health.MissingState;
 import org.logdiff.analysis.diagnosis.transaction.health.Outlook;
@@ -64,6 +68,7 @@ import org.logdiff.analysis.evidence.witness.StateCoverage;
 import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.evidence.witness.WrittenMetadata;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.PartitionReport;
@@ -1040,6 +1045,105 @@ class TransactionSurveyTest {
         Reason.COORDINATOR_LATE,
         List.of(Note.KEEP_COMMITTED_TRANSACTION, Note.CHECK_COORDINATOR),
         begun(2).entry(PREPARE_COMMIT, 1, 12).highWatermarkStays().goesOn(HOUR));
+  }
+
+  private List<Finding> findingsOfCheck(WrittenBroker broker) throws IOException {
+    return check(broker).partitions().stream().flatMap(each -> each.findings().stream()).toList();
+  }
+
+  private Outlook outlookOf(WrittenBroker broker) throws IOException {
+    return survey(broker).blocked().get(0).worst();
+  }
+
+  /** The summary names the provisos, and only a finding without any is proven. */
+  private static void assertFinding(
+      List<Finding> findings, FindingKind kind, Set<Proviso> provisos) {
+    Finding finding =
+        findings.stream()
+            .filter(each -> each.kind() == kind)
+            .findFirst()
+            .orElseThrow(() ->
+                new AssertionError(
+                    kind + " is not among " + findings.stream().map(Finding::summary).toList()));
+    assertEquals(provisos, finding.detail().open().provisos());
+    assertTrue(finding.summary().endsWith(Proviso.unless(provisos)), finding.summary());
+    assertEquals(
+        provisos.isEmpty() ? FindingCertainty.PROVEN : FindingCertainty.PROBABLE,
+        finding.certainty());
+  }
+
+  @Test
+  void theMetadataLogDatesOnlyThePartitionsOfAStoppedBroker() throws IOException {
+    WrittenBroker broker = begun(2).withMetadataLog().isr("foo", new Isr(3, 2)).metadataEnds(HOUR);
+    assertEquals(Reason.COORDINATOR_LATE, outlookOf(broker).reason());
+    assertEquals(new Caveats(Set.of(), false, false), outlookOf(broker).caveats());
+    assertFinding(
+        compare(broker).partitions().get(0).findings(), FindingKind.OPEN_ON_ALL_REPLICAS, Set.of());
+
+    Set<Proviso> older = Set.of(Proviso.OLDER_PARTITION);
+    assertEquals(new Caveats(older, true, false), outlookOf(broker.running()).caveats());
+    assertFinding(
+        compare(broker).partitions().get(0).findings(), FindingKind.OPEN_ON_ALL_REPLICAS, older);
+
+    assertEquals(new Caveats(Set.of(), false, false), outlookOf(broker.goesOn(HOUR)).caveats());
+  }
+
+  @Test
+  void dataThatOnlyTheClocksPutBeforeItsTransactionIsMostLikelyLate() throws IOException {
+    WrittenBroker broker =
+        ended(false).data(0, 13).goesOn(14).entry(ONGOING, 0, 300).coordinatorGoesOn(301);
+    Set<Proviso> jump = Set.of(Proviso.CLOCK_JUMP);
+    assertEquals(Reason.LATE_DATA, outlookOf(broker).reason());
+    assertEquals(jump, outlookOf(broker).caveats().provisos());
+    assertFinding(
+        compare(broker).partitions().get(0).findings(), FindingKind.OPEN_ON_ALL_REPLICAS, jump);
+
+    assertFalse(
+        outlookOf(ended(false).data(0, 13).entry(EMPTY, 1, 20).entry(ONGOING, 1, 21))
+            .isOnlyLikely());
+  }
+
+  @Test
+  void theCopyOfARunningBrokerMayHaveSkippedTheSegmentWithTheMarker() throws IOException {
+    WrittenBroker broker =
+        begun(2).decided(true, 1, 12).gap().rolls().goesOn(100).goesOn(HOUR).cleanedToHere();
+    assertFinding(findingsOfCheck(broker), FindingKind.HANGING_TRANSACTION, Set.of());
+
+    Set<Proviso> skipped = Set.of(Proviso.SKIPPED_SEGMENT);
+    assertEquals(skipped, outlookOf(broker.running()).caveats().provisos());
+    List<Finding> findings = findingsOfCheck(broker);
+    assertFinding(findings, FindingKind.HANGING_TRANSACTION, skipped);
+    assertFinding(findings, FindingKind.LONG_RUNNING_TRANSACTION, skipped);
+
+    assertFalse(outlookOf(broker.snapshot(0)).isOnlyLikely());
+  }
+
+  @Test
+  void aPrepareEntryAloneShowsOnlyTheMostLikelyOutcome() throws IOException {
+    Outlook prepared = outlookOf(begun(2).entry(PREPARE_COMMIT, 1, 12).highWatermarkStays());
+    assertEquals(true, prepared.isCommitted());
+    assertTrue(prepared.isOutcomeOnlyLikely());
+    assertFalse(prepared.isOnlyLikely());
+
+    Outlook complete = outlookOf(begun(2).decided(true, 1, 12).goesOn(HOUR));
+    assertEquals(true, complete.isCommitted());
+    assertFalse(complete.isOutcomeOnlyLikely());
+  }
+
+  @Test
+  void onlyAnOlderClientsBatchWithAnotherDateMayHaveComeLate() throws IOException {
+    for (int protocol : List.of(0, 2)) {
+      assertFalse(outlookOf(begun(protocol)).caveats().mayBeginLate());
+      Outlook dated =
+          outlookOf(
+              new WrittenBroker()
+                  .protocol(protocol)
+                  .entry(EMPTY, 0, 0)
+                  .entry(ONGOING, 0, 300)
+                  .data(0, 11));
+      assertEquals(Reason.RUNNING, dated.reason());
+      assertEquals(protocol == 0, dated.caveats().mayBeginLate());
+    }
   }
 
   /** Waiting helps only if both partitions accept writes with acks=all. */

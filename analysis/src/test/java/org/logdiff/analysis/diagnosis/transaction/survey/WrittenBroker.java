@@ -12,6 +12,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
@@ -48,6 +50,10 @@ final class WrittenBroker {
   private final List<String> leaderEpochs = new ArrayList<>(List.of("0 0\n"));
   private int leaderEpoch;
   private final Map<Long, byte[]> snapshots = new HashMap<>();
+
+  /** By base offset, where each segment begins in the log. */
+  private final NavigableMap<Long, Integer> segments = new TreeMap<>(Map.of(0L, 0));
+
   private WrittenBroker otherPartition;
   private double[] leaderlessSeconds;
   private Double uncleanElectionSeconds;
@@ -126,6 +132,11 @@ final class WrittenBroker {
 
   WrittenBroker gap() {
     nextOffset++;
+    return this;
+  }
+
+  WrittenBroker rolls() {
+    segments.put(nextOffset, log.size());
     return this;
   }
 
@@ -354,10 +365,16 @@ final class WrittenBroker {
     for (Map.Entry<Long, byte[]> each : snapshots.entrySet()) {
       Files.write(partition.resolve("%020d.snapshot".formatted(each.getKey())), each.getValue());
     }
-    String segment = "0".repeat(20);
-    Files.write(partition.resolve(segment + ".log"), log.toByteArray());
-    Files.write(partition.resolve(segment + ".index"), new byte[0]);
-    Files.write(partition.resolve(segment + ".timeindex"), new byte[0]);
+    int end = log.size();
+    for (Map.Entry<Long, Integer> each : segments.reversed().entrySet()) {
+      String segment = "%020d".formatted(each.getKey());
+      Files.write(
+          partition.resolve(segment + ".log"),
+          Arrays.copyOfRange(log.toByteArray(), each.getValue(), end));
+      Files.write(partition.resolve(segment + ".index"), new byte[0]);
+      Files.write(partition.resolve(segment + ".timeindex"), new byte[0]);
+      end = each.getValue();
+    }
     Files.writeString(
         partition.resolve("leader-epoch-checkpoint"),
         "0\n" + leaderEpochs.size() + "\n" + String.join("", leaderEpochs));
