@@ -66,7 +66,9 @@ final class OutlookWords {
   /** Whether waiting helps, and why. */
   static String waiting(Outlook outlook) {
     if (outlook.isYoung() && outlook.waiting() != Outlook.Waiting.HELPS) {
-      return "It had only just begun when this replica was read, so it most likely needs no step. If consumers keep waiting at this offset, run logdiff txns again."
+      return "It had only just begun when this replica was read"
+          + (outlook.data().has(OpenData.Sign.FETCHED) ? "" : " or its broker stopped")
+          + ", so it most likely needs no step. If consumers keep waiting at this offset, run logdiff txns again."
           + pendingOffsets(outlook);
     }
     return withCertainty(reason(outlook), outlook)
@@ -85,14 +87,16 @@ final class OutlookWords {
   }
 
   private static String withCertainty(String reason, Outlook outlook) {
-    return outlook.isOnlyLikely()
-        ? "Most likely, "
-            + Character.toLowerCase(reason.charAt(0))
-            + reason.substring(1)
-            + " That holds"
-            + Proviso.unless(outlook.caveats().provisos())
-            + "."
-        : reason;
+    if (!outlook.isOnlyLikely()) {
+      return reason;
+    }
+    // The words for a transaction that is too old claim no certainty anyway.
+    return (outlook.reason() == Outlook.Reason.TOO_OLD
+            ? reason
+            : "Most likely, " + Character.toLowerCase(reason.charAt(0)) + reason.substring(1))
+        + " This answer holds"
+        + Proviso.unless(outlook.caveats().provisos())
+        + ".";
   }
 
   private static String lateBeginning(Outlook outlook) {

@@ -137,6 +137,14 @@ public record OpenFacts(
     return !provisos.isEmpty();
   }
 
+  /**
+   * A Prepare entry whose append has failed is replicated once the coordinator's followers are
+   * back, and looks like a decision until the coordinator's next entry.
+   */
+  public boolean isOutcomeOnlyLikely() {
+    return isOnlyLikely() || isMarkerPending;
+  }
+
   Draft draft() {
     return new Draft();
   }

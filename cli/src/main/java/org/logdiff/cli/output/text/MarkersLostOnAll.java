@@ -165,6 +165,10 @@ record MarkersLostOnAll(List<PlacedFinding> findings) implements CauseParagraph 
     List<String> partitions = PlacedFinding.partitions(findings);
     return "All replicas of "
         + Words.some(partitions, SHOWN)
+        + (findings.stream()
+                .noneMatch(each -> each.finding().certainty() == FindingCertainty.PROVEN)
+            ? " probably"
+            : "")
         + (findings.size() == 1 ? " lack a marker" : " lack markers")
         + (areSkipped ? " (KAFKA-20734)." : ".");
   }

@@ -105,15 +105,24 @@ record TransactionWords(Subject subject) {
   }
 
   Advice keepCommitted() {
+    boolean isOnlyLikely =
+        subject.targets().stream()
+            .flatMap(Target::details)
+            .anyMatch(each -> each.open().isCommitted() && each.open().isOutcomeOnlyLikely());
+    String committed = isOnlyLikely ? "most likely committed" : "committed";
     AdviceBuilder advice =
         new AdviceBuilder(
                 "Do not abort the open transaction in "
                     + subject.partitions()
-                    + ": it was committed")
+                    + ": it was "
+                    + committed)
             .inShort(
-                "Do not abort the open transaction in " + subject.partitions(), "It was committed.")
+                "Do not abort the open transaction in " + subject.partitions(),
+                "It was " + committed + ".")
             .say(
-                "The evidence shows that it was committed. An ABORT would hide committed records for good.")
+                "The evidence shows that it was "
+                    + committed
+                    + ". An ABORT would hide committed records for good.")
             .sayIf(
                 subject.targets().stream()
                     .anyMatch(each ->

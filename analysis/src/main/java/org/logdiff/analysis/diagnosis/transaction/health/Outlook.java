@@ -133,12 +133,8 @@ public record Outlook(
     return !caveats.provisos().isEmpty();
   }
 
-  /**
-   * A Prepare entry whose append has failed is replicated once the coordinator's followers are
-   * back, and looks like a decision until the coordinator's next entry.
-   */
   public boolean isOutcomeOnlyLikely() {
-    return isOnlyLikely() || isMarkerPending;
+    return detail(false, false).open().isOutcomeOnlyLikely();
   }
 
   /**

@@ -1124,6 +1124,12 @@ class TransactionSurveyTest {
     assertEquals(true, prepared.isCommitted());
     assertTrue(prepared.isOutcomeOnlyLikely());
     assertFalse(prepared.isOnlyLikely());
+    SurveyReport late =
+        survey(begun(2).entry(PREPARE_COMMIT, 1, 12).highWatermarkStays().goesOn(HOUR));
+    assertTrue(
+        OpenTransactionResults.of(EvidenceView.shared(), late).plan().actions().stream()
+            .anyMatch(
+                action -> PlanWords.of(action).title().endsWith("it was most likely committed")));
 
     Outlook complete = outlookOf(begun(2).decided(true, 1, 12).goesOn(HOUR));
     assertEquals(true, complete.isCommitted());
