@@ -82,6 +82,8 @@ class LostBeginningTest {
       assertEquals(isLostOnAll, screen.contains("segment-lost-on-all-replicas"), screen);
       assertEquals(!isLostOnAll, screen.contains("start-loses-records"), screen);
       assertEquals(!isLostOnAll, screen.contains("DO NOT START"), screen);
+      assertEquals(
+          isLostOnAll, screen.contains("DAMAGED in foo-0. The start itself does no harm."), screen);
     }
   }
 

@@ -23,7 +23,6 @@ import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
-import org.logdiff.analysis.diagnosis.check.account.Conclusion;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Location;
 import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
@@ -249,10 +248,7 @@ public final class StartRenderer {
   private Summary summary(
       StartReport.StartedBroker broker, Causes causes, StartReport report, NotExaminedLines gaps) {
     boolean isOpen =
-        broker.hasUnaccountedRecords()
-            || Conclusion.of(broker.balances(), List.of(), false).isOpen()
-            || !report.failures().isEmpty()
-            || !gaps.open().isEmpty();
+        broker.mayLoseRecords() || !report.failures().isEmpty() || !gaps.open().isEmpty();
     String tally = broker.findings().isEmpty() ? "" : ", with " + Phrases.tally(broker.findings());
     Style style = Style.BAD;
     String verdict;
@@ -420,6 +416,8 @@ public final class StartRenderer {
         .allMatch(error ->
             !error.isOfPreferredLeader()
                 && ((!isOpen && KindTable.faultyPartOf(error.finding()) == FaultyPart.BATCHES)
+                    || (!isOpen
+                        && error.finding().kind() == FindingKind.SEGMENT_LOST_ON_ALL_REPLICAS)
                     || KindTable.of(error.finding()).consequence()
                         == Consequence.CONSUMERS_ARE_BLOCKED
                     || error.finding().kind() == FindingKind.MARKER_LOST_ON_ALL_REPLICAS));

@@ -369,6 +369,7 @@ final class BrokerStart {
                     directory.getFileName().toString(),
                     finding.withSummary(Shown.fileName(directory) + ": " + finding.summary()))));
     List<Finding> all = new ArrayList<>(compared.asFollower(nodeId()));
+    all.addAll(compared.recordsLackedElsewhere(nodeId()));
     all.addAll(served.join(findings, this::brokerOf));
     List<StartReport.StartedLogDir> started =
         logDirs.stream()

@@ -48,6 +48,15 @@ record ComparedReplicas(
         .toList();
   }
 
+  /** The warnings that the node has records which compaction has removed from other replicas. */
+  List<Finding> recordsLackedElsewhere(Optional<Integer> nodeId) {
+    return select((partition, finding) ->
+            finding.kind() == FindingKind.UNEVEN_COMPACTION && concerns(partition, finding, nodeId))
+        .stream()
+        .map(StartReport.ReplicaError::finding)
+        .toList();
+  }
+
   /** Whether the node's election can make another replica truncate its tail. */
   private static boolean mayCause(
       PartitionReport partition, Finding finding, Optional<Integer> nodeId) {
@@ -255,21 +264,25 @@ record ComparedReplicas(
   }
 
   /**
-   * Whether the first segments that a log lacks are lost on every replica, so that its election
-   * deletes nothing more.
+   * Whether the segments that a log lacks are lost on every replica, so that neither its start nor
+   * its election deletes anything more.
    *
    * @param hazard null for a finding without one
    */
-  boolean allLackBeginning(String partition, Hazard hazard) {
+  boolean allLack(String partition, Hazard hazard) {
     return hazard != null
-        && hazard.cause() == Hazard.Cause.LEADS_WITHOUT_FIRST_SEGMENTS
+        && (hazard.cause() == Hazard.Cause.LEADS_WITHOUT_FIRST_SEGMENTS
+            || hazard.cause() == Hazard.Cause.MISSING_SEGMENTS)
         && partitions.stream()
             .filter(each -> each.partition().equals(partition))
             .filter(each -> each.background().coverage().hasAllReplicas())
             .flatMap(each -> each.findings().stream())
             .filter(each -> each.kind() == FindingKind.SEGMENT_LOST_ON_ALL_REPLICAS)
             .flatMap(each -> each.candidateOffsets().stream())
-            .anyMatch(lost -> lost.contains(hazard.offsets().last()));
+            .anyMatch(lost ->
+                lost.contains(hazard.offsets().last())
+                    && (hazard.cause() == Hazard.Cause.LEADS_WITHOUT_FIRST_SEGMENTS
+                        || lost.contains(hazard.offsets().first())));
   }
 
   /** An error that the check has found on one node. */

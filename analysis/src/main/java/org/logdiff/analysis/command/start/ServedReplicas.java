@@ -151,7 +151,7 @@ final class ServedReplicas {
       List<Finding> own =
           ofStart.getOrDefault(partition, List.of()).stream()
               .filter(finding -> !isExplainedBy(view, damage, finding))
-              .filter(finding -> !compared.allLackBeginning(partition, finding.detail().hazard()))
+              .filter(finding -> !compared.allLack(partition, finding.detail().hazard()))
               .map(finding -> qualified(finding, partition, damage))
               .toList();
       all.addAll(own);

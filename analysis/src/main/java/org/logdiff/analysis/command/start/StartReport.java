@@ -5,6 +5,7 @@ import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Conclusion;
+import org.logdiff.analysis.diagnosis.check.account.Location;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
 import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
 import org.logdiff.analysis.report.CopyDoubt;
@@ -12,6 +13,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.TopicPartition;
@@ -120,6 +122,30 @@ public record StartReport(
                   || finding.kind() == FindingKind.FILES_DISAGREE
                   || finding.kind() == FindingKind.MISPLACED_GROUP_OFFSETS
                   || finding.kind() == FindingKind.START_SKIPS_MARKER);
+    }
+
+    /**
+     * Whether the start may cost records. Offsets that all replicas have lost, and of which this
+     * broker has no file left, are not its doing.
+     */
+    public boolean mayLoseRecords() {
+      return hasUnaccountedRecords()
+          || Conclusion.of(balances.stream().map(this::withoutLossOfAll).toList(), List.of(), false)
+              .isOpen();
+    }
+
+    private Balance withoutLossOfAll(Balance balance) {
+      List<OffsetRange> lost =
+          replicaErrors.stream()
+              .filter(error -> error.partition().equals(balance.partition().toString()))
+              .filter(error -> error.finding().kind() == FindingKind.SEGMENT_LOST_ON_ALL_REPLICAS)
+              .flatMap(error -> error.finding().candidateOffsets().stream())
+              .toList();
+      return balance.with(entry ->
+          entry.location() == Location.NOWHERE
+                  && lost.stream().anyMatch(each -> each.contains(entry.offsets().last()))
+              ? entry.judged(Reason.Status.ACCEPTED)
+              : entry);
     }
 
     /** Whether the start itself does harm, or fails. */

@@ -227,7 +227,7 @@ record NoteWords(Subject subject) {
                   "Until then, do not rebuild or reassign "
                       + subject.one("that replica.", "those replicas."))
               .say(
-                  "Read them from its log dir before retention deletes them.",
+                  "Read them from its log dir before the broker removes them.",
                   subject.targets().stream().map(NoteWords::exportOfReplica).toList())
               .say(
                   "Consumers also get these records while "

@@ -37,20 +37,22 @@ import org.logdiff.format.batch.SegmentCursor;
 
 /**
  * Compaction excuses a difference only while the topic is compacted (docs/internals/semantics.md,
- * 5.3). After that, no cleaner makes the replicas equal, and each record counts.
+ * 5.3). After that, no cleaner makes the replicas equal, and each record counts. A record without a
+ * key always counts: no later record supersedes it, and yet a cleaner removes it.
  *
  * <p>A finding names a replica that has the records, and has an effect for each replica that lacks
  * some of them. Together, the named replicas have all such records.
  *
- * <p>This needs evidence of today's {@code cleanup.policy}. Kafka's default counts only if the
- * metadata log shows that the topic's own {@code compact} was removed, because a broker's
- * properties file can change the default.
+ * <p>To count all records needs evidence of today's {@code cleanup.policy}. Kafka's default counts
+ * only if the metadata log shows that the topic's own {@code compact} was removed, because a
+ * broker's properties file can change the default.
  */
 public final class UnevenCompaction {
   private final PartitionEvidence evidence;
   private final PartitionContext context;
   private final TopicConfiguration configuration;
   private final List<Finding> others;
+  private final boolean isUncompacted;
 
   /**
    * @param others the partition's other findings
@@ -60,19 +62,23 @@ public final class UnevenCompaction {
     this.others = others;
     context = evidence.context();
     configuration = context.cluster().configuration();
+    isUncompacted =
+        context.replicas().stream()
+            .allMatch(replica -> configuration.isShownUncompacted(replica.nodeId()));
   }
 
-  /** Reads the logs again, but only if they differ and the topic is not compacted. */
+  /** Reads the logs again, but only if they differ in records that count. */
   public List<Finding> findings(ScanRequest request, ParallelWalk walk) throws IOException {
-    if (Arrays.stream(evidence.survey().lacking).allMatch(OffsetRanges::isEmpty)
-        || !context.replicas().stream()
-            .allMatch(replica -> configuration.isShownUncompacted(replica.nodeId()))) {
+    OffsetRanges[] lacking =
+        isUncompacted ? evidence.survey().lacking : evidence.survey().lackingKeyless;
+    if (Arrays.stream(lacking).allMatch(OffsetRanges::isEmpty)
+        || !(isUncompacted || wasCompacted())) {
       return List.of();
     }
     int judged = numbers().filter(r -> !hasLostOtherwise(r)).map(r -> 1 << r).sum();
     Map<Split, Count> all = new HashMap<>();
     walk.walk(
-        () -> new LackedRecords(context.ranges(), judged, this::isCommitted),
+        () -> new LackedRecords(context.ranges(), judged, !isUncompacted, this::isCommitted),
         scan -> scan.counts().forEach((split, count) -> all.merge(split, count, Count::plus)),
         request.progress().apply("counting the records that differ"));
     List<Finding> findings = new ArrayList<>();
@@ -125,12 +131,7 @@ public final class UnevenCompaction {
             // Without an offset, because retention deletes the first records one after another.
             context.fingerprint(FindingKind.UNEVEN_COMPACTION, replica, 0),
             replica.name(),
-            difference
-                + " (within "
-                + Offsets.named(offsets)
-                + "). The topic "
-                + (wasCompacted() ? "was" : "was probably")
-                + " compacted, but is not now, so no cleaner will make the replicas equal")
+            difference + " (within " + Offsets.named(offsets) + "). " + outlook())
         .confidence(assumptions.isEmpty() ? Confidence.DERIVED : Confidence.INFERRED)
         .among(offsets.first(), List.of(offsets))
         .reasoning(
@@ -138,7 +139,9 @@ public final class UnevenCompaction {
                 new Step(Confidence.OBSERVED, difference, null),
                 new Step(
                     Confidence.DERIVED,
-                    "cleanup.policy does not include compact now, so consumers expect every record, and no cleaner runs",
+                    isUncompacted
+                        ? "cleanup.policy does not include compact now, so consumers expect every record, and no cleaner runs"
+                        : "a cleaner removes every record without a key, although no later record supersedes it",
                     "5.3")))
         .assumptions(assumptions)
         .effects(
@@ -149,6 +152,15 @@ public final class UnevenCompaction {
         .exhibits(
             new Exhibits().batch(replica, offsets.first(), "the first of these records").toList())
         .build();
+  }
+
+  private String outlook() {
+    if (!isUncompacted) {
+      return "Compaction removes such records, so the next pass can destroy their last copy";
+    }
+    return "The topic "
+        + (wasCompacted() ? "was" : "was probably")
+        + " compacted, but is not now, so no cleaner will make the replicas equal";
   }
 
   private Effect effect(int r, long lacked) {
@@ -165,7 +177,8 @@ public final class UnevenCompaction {
     if (!wasCompacted()) {
       assumptions.add("the topic was compacted at a time that the evidence does not show");
     }
-    if (!configuration.last(replica.nodeId()).value(ConfigKey.CLEANUP_POLICY).isKnown()) {
+    if (isUncompacted
+        && !configuration.last(replica.nodeId()).value(ConfigKey.CLEANUP_POLICY).isKnown()) {
       assumptions.add("the brokers' properties files do not set log.cleanup.policy=compact");
     }
     return assumptions;
@@ -184,8 +197,8 @@ public final class UnevenCompaction {
         .sum();
   }
 
-  private static String inWords(long records) {
-    return Figures.count(records, "record");
+  private String inWords(long records) {
+    return Figures.count(records, "record") + (isUncompacted ? "" : " without a key");
   }
 
   private List<String> names(int mask) {

@@ -30,6 +30,7 @@ public final class LackedRecords extends QuietScan {
 
   private final List<ReplicaRange> ranges;
   private final int judged;
+  private final boolean isOnlyKeyless;
   private final Predicate<SegmentCursor> isCommitted;
   private final Map<Split, Count> counts = new HashMap<>();
   private long askedOffset = -1;
@@ -37,12 +38,17 @@ public final class LackedRecords extends QuietScan {
 
   /**
    * @param judged the replicas whose gaps count
+   * @param isOnlyKeyless whether to count only the records without a key
    * @param isCommitted asked about transactional batches
    */
   public LackedRecords(
-      List<ReplicaRange> ranges, int judged, Predicate<SegmentCursor> isCommitted) {
+      List<ReplicaRange> ranges,
+      int judged,
+      boolean isOnlyKeyless,
+      Predicate<SegmentCursor> isCommitted) {
     this.ranges = ranges;
     this.judged = judged;
+    this.isOnlyKeyless = isOnlyKeyless;
     this.isCommitted = isCommitted;
   }
 
@@ -64,7 +70,8 @@ public final class LackedRecords extends QuietScan {
   public void record(long offset, int mask, boolean areEqualBytes, Alignment alignment) {
     int lacking = covering(alignment.lacking(mask, offset) & judged, offset);
     int holders = lacking == 0 ? 0 : covering(mask, offset);
-    if (holders != 0 && isServed(alignment.cursor(Alignment.lowestOf(mask)).span())) {
+    ReplicaCursor first = alignment.cursor(Alignment.lowestOf(mask));
+    if (holders != 0 && !(isOnlyKeyless && first.records().hasKey()) && isServed(first.span())) {
       counts.merge(new Split(holders, lacking), new Count(1, offset, offset), Count::plus);
     }
   }
