@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import org.logdiff.format.FormatLimits;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -57,7 +58,7 @@ public final class ReadOnlyFile implements Closeable {
   private final Mounts.Content mounted;
 
   private final AtomicBoolean isClosed = new AtomicBoolean();
-  private final long sizeBytes;
+  private long sizeBytes;
 
   /** Null if it is read as fast as can be. */
   private final ReadingPace pace;
@@ -225,6 +226,7 @@ public final class ReadOnlyFile implements Closeable {
         if (entry != null) {
           entries.add(entry);
         }
+        FormatLimits.requireRoomForFiles(directory, entries.size());
       }
     } catch (java.nio.file.DirectoryIteratorException e) {
       throw e.getCause();
@@ -327,9 +329,17 @@ public final class ReadOnlyFile implements Closeable {
     return path;
   }
 
-  /** The size in bytes when the file was opened. */
+  /** The size in bytes when the file was opened, unless {@link #endAt} has lowered it. */
   public long sizeBytes() {
     return sizeBytes;
+  }
+
+  /**
+   * Lowers {@link #sizeBytes()}, as if the file had been opened before its last append. Call this
+   * before other threads get the file.
+   */
+  public void endAt(long position) {
+    sizeBytes = Math.min(sizeBytes, position);
   }
 
   /**

@@ -104,7 +104,9 @@ final class PartitionCheckup {
     Optional<PartitionDirectory> listing =
         PartitionDirectory.list(source.view(), source.directory());
     DamagedFiles damaged =
-        listing.isPresent() ? DamagedFiles.in(listing.get()) : DamagedFiles.none();
+        listing.isPresent()
+            ? DamagedFiles.in(listing.get(), source.logDir().copy())
+            : DamagedFiles.none();
     String topicId =
         listing.isPresent()
             ? listing

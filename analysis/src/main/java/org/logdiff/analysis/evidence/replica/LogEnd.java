@@ -2,6 +2,7 @@ package org.logdiff.analysis.evidence.replica;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.logdiff.format.DamageKind;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.ReadOnlyFile;
@@ -20,8 +21,9 @@ public final class LogEnd {
    * @param offset after the last batch
    * @param timestampMs of the last batch; -1 without one
    * @param isLegacy whether that batch has a message format from before Kafka 0.11
+   * @param cutPosition where the batch begins within which the file ends; -1 if it ends otherwise
    */
-  record Last(long offset, long timestampMs, boolean isLegacy) {}
+  record Last(long offset, long timestampMs, boolean isLegacy, long cutPosition) {}
 
   static Last lastOf(Segment segment) throws IOException {
     return last(segment.log(), segment.baseOffset(), segment.index());
@@ -55,25 +57,28 @@ public final class LogEnd {
       cursor.open(log, baseOffset, from, log.sizeBytes(), baseOffset);
       if (cursor.next() == SpanKind.BATCH) {
         return drain(
-            cursor, new Last(cursor.nextOffset(), cursor.maxTimestamp(), cursor.isLegacy()));
+            cursor, new Last(cursor.nextOffset(), cursor.maxTimestamp(), cursor.isLegacy(), -1));
       }
     }
     cursor.open(log, baseOffset);
-    return drain(cursor, new Last(baseOffset, -1, false));
+    return drain(cursor, new Last(baseOffset, -1, false, -1));
   }
 
   private static Last drain(SegmentCursor cursor, Last before) throws IOException {
     long last = before.offset();
     long lastMs = before.timestampMs();
     boolean isLegacy = before.isLegacy();
+    long cutPosition = -1;
     for (SpanKind kind = cursor.next(); kind != null; kind = cursor.next()) {
       last = Math.max(last, cursor.expectedOffset());
+      boolean isCut = kind == SpanKind.DAMAGED && cursor.damage().kind() == DamageKind.TRUNCATED;
+      cutPosition = isCut ? cursor.position() : -1;
       if (kind == SpanKind.BATCH) {
         lastMs = cursor.maxTimestamp();
         isLegacy = cursor.isLegacy();
       }
     }
-    return new Last(last, lastMs, isLegacy);
+    return new Last(last, lastMs, isLegacy, cutPosition);
   }
 
   static long lastIndexedPosition(ReadOnlyFile log, Optional<OffsetIndexLookup> index)

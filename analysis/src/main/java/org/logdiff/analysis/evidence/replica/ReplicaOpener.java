@@ -14,7 +14,6 @@ import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.checkpoint.LeaderEpochCheckpoint;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
-import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LeftoverSuffix;
 import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.LogFileName;
@@ -244,6 +243,9 @@ public final class ReplicaOpener {
     LogDir logDir = source.logDir();
     long firstOffset = segments.get(0).baseOffset();
     LogEnd.Last last = LogEnd.lastOf(segments.get(segments.size() - 1));
+    segments.set(
+        segments.size() - 1,
+        UnfinishedWrites.without(source.view(), logDir.copy(), segments.getLast(), last));
     long logEnd = last.offset();
     Optional<FetchedReplica> fetched = FetchedReplica.in(directory);
     if (fetched.isPresent() || logDir.fetched().isPresent()) {
@@ -252,7 +254,7 @@ public final class ReplicaOpener {
           requireWhole(source, fetched, segments),
           segments,
           logEnd,
-          isLean ? List.of() : abortedTransactions(source.view(), atStart, files),
+          isLean ? List.of() : abortedTransactions(source, atStart, files),
           ofAbsentSegments);
     }
     long logStart = logStart(source, firstOffset, logEnd, notes);
@@ -267,7 +269,8 @@ public final class ReplicaOpener {
           ofAbsentSegments.add(
               offsets.note(source.name(), mayBeDeleting && offsets.areRenamedIn(directory))));
     }
-    List<Replica.SnapshotAt> snapshots = snapshots(directory, atStart, files, isLean);
+    List<Replica.SnapshotAt> snapshots =
+        snapshots(directory, logDir.copy(), atStart, files, isLean);
     Inventory inventory =
         FileInventory.of(
                 source,
@@ -298,7 +301,7 @@ public final class ReplicaOpener {
         logStart == logEnd && logDir.stoppedCleanly().orElse(false)
             ? List.of()
             : OpenBelowLogStart.of(segments.get(segments.size() - 1), logStart, snapshots),
-        isLean ? List.of() : abortedTransactions(source.view(), atStart, files),
+        isLean ? List.of() : abortedTransactions(source, atStart, files),
         deletedLogs(directory, atStart),
         new LastStop(
             logDir.stoppedCleanly(),
@@ -418,14 +421,18 @@ public final class ReplicaOpener {
   }
 
   private static List<Replica.SnapshotAt> snapshots(
-      PartitionDirectory directory, SegmentsAtStart atStart, SmallFiles files, boolean isLean) {
+      PartitionDirectory directory,
+      BrokerCopy copy,
+      SegmentsAtStart atStart,
+      SmallFiles files,
+      boolean isLean) {
     List<Replica.SnapshotAt> snapshots = new ArrayList<>();
     for (LogFile file : directory.producerSnapshots()) {
       if (atStart.isReplaced(file.name().offset().orElse(-1))) {
         continue;
       }
       files
-          .whole(file.path(), () -> PartitionDirectory.readProducerSnapshot(directory.view(), file))
+          .whole(file.path(), () -> UnfinishedWrites.producerSnapshot(directory.view(), copy, file))
           .map(state -> isLean ? onlyOpen(state) : state)
           .ifPresent(state ->
               snapshots.add(
@@ -443,13 +450,17 @@ public final class ReplicaOpener {
   }
 
   private static List<Replica.AbortedIn> abortedTransactions(
-      EvidenceView view, SegmentsAtStart atStart, SmallFiles files) {
+      ReplicaSource source, SegmentsAtStart atStart, SmallFiles files) {
     List<Replica.AbortedIn> entries = new ArrayList<>();
     for (SegmentFiles segment : atStart.segments()) {
       segment
           .transactionIndex()
           .flatMap(file ->
-              files.decoded(file.path(), () -> PartitionDirectory.readTransactionIndex(view, file)))
+              files.decoded(
+                  file.path(),
+                  () ->
+                      UnfinishedWrites.transactionIndex(
+                          source.view(), source.logDir().copy(), file)))
           .ifPresent(index ->
               entries.addAll(
                   Replica.AbortedIn.allOf(segment.transactionIndex().get().path(), index)));

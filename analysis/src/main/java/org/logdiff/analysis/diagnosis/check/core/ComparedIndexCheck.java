@@ -158,7 +158,7 @@ public final class ComparedIndexCheck {
     Optional<PartitionDirectory> listing =
         PartitionDirectory.list(replica.view(), replica.directory());
     DamagedFiles damaged =
-        listing.isPresent() ? DamagedFiles.in(listing.get()) : DamagedFiles.none();
+        listing.isPresent() ? DamagedFiles.in(listing.get(), replica.copy()) : DamagedFiles.none();
     CheckContext context = CheckContext.of(replica, partition, topicId, damaged.paths());
     CopyDoubts copy = new CopyDoubts(List.of(replica), isCompacted, CopyDoubts.Cluster.UNKNOWN);
     ReplicaFindings found = new ReplicaFindings(context, copy::revised);

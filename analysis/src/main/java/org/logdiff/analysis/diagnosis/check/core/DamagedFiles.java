@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.evidence.replica.AtStart;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.replica.SmallFiles;
+import org.logdiff.analysis.evidence.replica.UnfinishedWrites;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.format.Damage;
@@ -44,7 +46,7 @@ public final class DamagedFiles {
    *
    * @throws IOException if one cannot be read
    */
-  public static DamagedFiles in(PartitionDirectory directory) throws IOException {
+  public static DamagedFiles in(PartitionDirectory directory, BrokerCopy copy) throws IOException {
     DamagedFiles files = new DamagedFiles();
     for (SegmentFiles segment : directory.segments()) {
       if (segment.transactionIndex().isPresent()) {
@@ -52,14 +54,14 @@ public final class DamagedFiles {
         files.add(
             file.path(),
             FindingKind.DAMAGED_TRANSACTION_INDEX,
-            PartitionDirectory.readTransactionIndex(directory.view(), file).damages());
+            UnfinishedWrites.transactionIndex(directory.view(), copy, file).damages());
       }
     }
     for (LogFile file : directory.producerSnapshots()) {
       files.add(
           file.path(),
           FindingKind.DAMAGED_SNAPSHOT,
-          PartitionDirectory.readProducerSnapshot(directory.view(), file).damages());
+          UnfinishedWrites.producerSnapshot(directory.view(), copy, file).damages());
     }
     files.add(
         directory.path().resolve(LeaderEpochCheckpoint.FILE_NAME),

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -61,6 +62,7 @@ import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.VerdictRule;
+import org.logdiff.format.FormatLimits;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
@@ -473,9 +475,12 @@ public final class PartitionJob {
       List<ReplicaSource> placed,
       Map<ReplicaSource, PartitionDirectory> listings,
       String topicId,
-      List<Replica> replicas) {
+      List<Replica> replicas)
+      throws IOException {
     TopicConfiguration configuration =
         work.witnesses().configurationOf(partition, topicId, work.request().config());
+    HeapLimits limits =
+        HeapLimits.require(placed.stream().map(listings::get).filter(Objects::nonNull).toList());
     for (ReplicaSource source : placed) {
       try {
         ReplicaOpener.openListed(
@@ -495,6 +500,9 @@ public final class PartitionJob {
         notes.add(
             new NotExamined(
                 source.name(), Shown.path(source.directory()), Unreadable.why(e), true));
+      }
+      if (!replicas.isEmpty()) {
+        limits.require(replicas.getLast());
       }
     }
     replicas.forEach(replica -> Copying.noteOn(replica).ifPresent(notes::add));
@@ -533,6 +541,9 @@ public final class PartitionJob {
     for (ReplicaSource source : sources) {
       PartitionDirectory.listAgain(view, source.directory())
           .ifPresent(listing -> listings.put(source, listing));
+      FormatLimits.requireRoomForFiles(
+          source.directory(),
+          listings.values().stream().mapToLong(each -> each.entries().size()).sum());
     }
     return listings;
   }
