@@ -56,5 +56,9 @@ class StaleIndexEntryTest {
     List<String> ids = JsonRun.of("check", broker, "-p", "foo-0").findValuesAsText("id");
     assertEquals(isReported, ids.contains("offset-index-wrong-entry"));
     assertEquals(isReported, ids.contains("time-index-wrong-entry"));
+    TestConsole test = TestConsole.pipe();
+    Program.run(test.console, "check", broker.toString(), "-p", "foo-0");
+    String screen = test.out().replaceAll("\\s+", " ");
+    assertEquals(!isReported, screen.contains("they do not fit the log"), screen);
   }
 }

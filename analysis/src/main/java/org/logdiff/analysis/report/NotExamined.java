@@ -65,6 +65,8 @@ public record NotExamined(
     REST_OF_BROKER,
     /** All fetched replicas of a topic that is only compacted lack the first offsets. */
     UNSEEN_BEGINNING,
+    /** A healthy cluster leaves such files, and so does a fault. A green screen says so. */
+    FAULT_FITS_TOO,
     /** Several replicas were compared on behalf of another command, without a verdict. */
     COMPARISON_UNDETERMINED
   }

@@ -55,15 +55,24 @@ record EarlierOffsets(
    *     later
    */
   NotExamined note(String replica, boolean isDeleting) {
+    String offsets = "offsets " + firstOffset + " to " + (localStartOffset - 1);
+    if (remote == Availability.ABSENT && isDeleting) {
+      return new NotExamined(
+              replica,
+              offsets,
+              "only .deleted files are left of them. Either retention is deleting them just now, or their segment was lost after a compaction. Look again in two minutes, when the broker has erased those files",
+              false)
+          .withCause(NotExamined.Cause.FAULT_FITS_TOO);
+    }
     String missing =
         "no segment holds them, though "
             + LeaderEpochCheckpoint.FILE_NAME
             + " says that the log begins at "
             + firstOffset;
-    boolean isUnexplained = remote == Availability.ABSENT && isLogStartStored && !isDeleting;
+    boolean isUnexplained = remote == Availability.ABSENT && isLogStartStored;
     return new NotExamined(
         replica,
-        "offsets " + firstOffset + " to " + (localStartOffset - 1),
+        offsets,
         switch (remote) {
           case PRESENT -> "they are only in tiered storage";
           case ABSENT -> missing + "; see whether files are missing in this copy";

@@ -27,6 +27,7 @@ public final class NotExaminedLines {
     final Set<String> replicas = new TreeSet<>();
     final Set<String> items = new LinkedHashSet<>();
     boolean isDoubtAboutKey;
+    boolean fitsFault;
 
     /** As {@code PartitionLister} notes it, also in the manifests of stored copies. */
     boolean isOfUnfetchedTopics() {
@@ -88,6 +89,7 @@ public final class NotExaminedLines {
       alike.isDoubtAboutKey =
           gap.has(NotExamined.Cause.TRUNCATED_RECORD)
               || gap.has(NotExamined.Cause.KEY_MAY_BE_DELETED);
+      alike.fitsFault = gap.has(NotExamined.Cause.FAULT_FITS_TOO);
       if (partition != null && !partition.equals(gap.what())) {
         alike.partitions.add(partition);
       }
@@ -189,8 +191,16 @@ public final class NotExaminedLines {
         .toList();
   }
 
-  /** The same in one sentence, without the reasons. */
+  /** The same in short. Only the first note that a fault fits too keeps its reason. */
   public String othersInShort() {
+    for (Map.Entry<String, Alike> each : skipped.entrySet()) {
+      if (each.getValue().fitsFault) {
+        return "Not examined: "
+            + each.getValue().subject()
+            + each.getKey()
+            + (others().size() > 1 ? ". --verbose lists more." : ".");
+      }
+    }
     if (skipped.isEmpty()) {
       return "--verbose has "
           + Figures.count(remarks.size(), "note")

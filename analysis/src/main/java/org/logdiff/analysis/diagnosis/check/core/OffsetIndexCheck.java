@@ -158,6 +158,7 @@ public final class OffsetIndexCheck implements IndexCheck {
         wrong("the log ends before that position");
       }
     }
+    stale.end(file);
   }
 
   private void wrong(String why) {

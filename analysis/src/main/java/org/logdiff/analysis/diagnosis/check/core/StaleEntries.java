@@ -1,6 +1,9 @@
 package org.logdiff.analysis.diagnosis.check.core;
 
+import java.nio.file.Path;
 import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Reports the wrong entries of one index file, unless a truncation can have left them. Kafka's
@@ -33,6 +36,19 @@ final class StaleEntries {
     if (withheld != null) {
       findings.add(withheld);
       withheld = null;
+    }
+  }
+
+  /** Says which entries were given the benefit of the doubt. */
+  void end(Path index) {
+    if (withheld != null) {
+      findings.note(
+          new NotExamined(
+                  findings.context().name(),
+                  "the last entries of " + Shown.fileName(index),
+                  "they do not fit the log. A truncation after a change of leader leaves such entries, which the broker does not use, but damage looks the same. Check again when that segment has rolled",
+                  false)
+              .withCause(NotExamined.Cause.FAULT_FITS_TOO));
     }
   }
 

@@ -144,6 +144,7 @@ public final class TimeIndexCheck implements IndexCheck {
     if (index == null) {
       return;
     }
+    stale.end(file);
     if (next < index.entryCount()) {
       if (!isActive || isCleanlyStopped) {
         wrong("the log ends before that offset");

@@ -221,11 +221,28 @@ final class LogStarts {
         batch = batches.next()) {
       newestMs = hasData(batch) ? Math.max(newestMs, batch.maxTimestamp()) : newestMs;
     }
+    boolean hasRecords = newestMs >= 0;
     long clusterMs = Objects.requireNonNullElse(placement.asOfMs(), 0L);
+    // An assumed retention raises no alarm, but it does not prove that the records had expired.
+    Optional<Gap> ifExpired =
+        retention
+            .assumedSettings()
+            .filter(_ -> hasRecords)
+            .map(_ ->
+                new Gap(
+                    replica,
+                    holder,
+                    offsets,
+                    offsets.first(),
+                    retention,
+                    clusterMs,
+                    Optional.empty(),
+                    Proof.NONE,
+                    List.of()));
     // Kafka has not removed these files, so an assumed retention does not excuse their loss.
     boolean mayHaveExpired = !mayLackFiles(replica) || retention.assumedSettings().isEmpty();
     if (mayHaveExpired && retention.hasExpired(newestMs, clusterMs)) { // expired
-      return Optional.empty();
+      return ifExpired;
     }
     EarlierRetention history =
         new EarlierRetention(replica, holder, context.cluster().configuration(), newestMs);
@@ -234,7 +251,7 @@ final class LogStarts {
     // copy.
     long atMs = earlier.isPresent() ? clusterMs : Math.max(clusterMs, retention.seenAtMs());
     if (mayHaveExpired && retention.hasExpired(newestMs, atMs)) { // expired
-      return Optional.empty();
+      return ifExpired;
     }
     boolean hasSign =
         earlier.isPresent() || mayLackFiles(replica) || retention.earlyDeletion().isPresent();

@@ -85,11 +85,12 @@ public final class MissingBeginnings {
 
   private static NotExamined unknownRetention(Gap gap) {
     return new NotExamined(
-        gap.replica().name(),
-        Offsets.named(gap.offsets()),
-        gap.holder().name()
-            + " still has them, and the retention that would explain this is not known; give the settings of the topic and the broker with --config",
-        false);
+            gap.replica().name(),
+            Offsets.named(gap.offsets()),
+            gap.holder().name()
+                + " still has them, and the retention that would explain this is not known; give the settings of the topic and the broker with --config",
+            false)
+        .withCause(NotExamined.Cause.FAULT_FITS_TOO);
   }
 
   /**
