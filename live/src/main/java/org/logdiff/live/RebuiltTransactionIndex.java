@@ -1,11 +1,11 @@
 package org.logdiff.live;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -31,6 +31,11 @@ final class RebuiltTransactionIndex {
   /** By the first offset of each open transaction: whether the broker would have reported it. */
   private final TreeMap<Long, Boolean> open = new TreeMap<>();
 
+  /**
+   * Whether one marker has ended several reported entries, so that an earlier one was not served.
+   */
+  private boolean lacksMarker;
+
   void reported(List<Brokers.Aborted> entries) {
     for (Brokers.Aborted entry : entries) {
       reported.computeIfAbsent(entry.producerId(), id -> new TreeSet<>()).add(entry.firstOffset());
@@ -43,31 +48,30 @@ final class RebuiltTransactionIndex {
     }
   }
 
-  /** Returns the entries that end with this marker. */
-  List<AbortedTxn> marker(long producerId, long offset, boolean isAbort) {
+  /**
+   * Returns the entry that ends with this marker. An index has at most one for each marker, and a
+   * consumer that reads on hides all records from the first reported offset up to here.
+   */
+  Optional<AbortedTxn> marker(long producerId, long offset, boolean isAbort) {
     Long first = firstOffsetByProducer.remove(producerId);
     boolean isUnreported = first != null && !open.remove(first);
-    List<AbortedTxn> entries = new ArrayList<>();
     SortedSet<Long> ended =
         reported.getOrDefault(producerId, new TreeSet<>()).headSet(offset, true);
     if (!isAbort) {
       if (!ended.isEmpty()) {
         committed.add(producerId);
       }
-      return entries;
+      return Optional.empty();
     }
     committed.remove(producerId);
     long lastStableOffset = open.isEmpty() ? offset + 1 : open.firstKey();
-    if (ended.isEmpty() && isUnreported) {
-      entries.add(
-          new AbortedTxn(TransactionIndex.VERSION, producerId, first, offset, lastStableOffset));
-    }
-    ended.forEach(start ->
-        entries.add(
-            new AbortedTxn(TransactionIndex.VERSION, producerId, start, offset, lastStableOffset)));
+    Optional<Long> firstOffset =
+        ended.stream().findFirst().or(() -> Optional.ofNullable(first).filter(_ -> isUnreported));
+    lacksMarker |= ended.size() > 1;
     ended.clear();
     reported.computeIfPresent(producerId, (id, left) -> left.isEmpty() ? null : left);
-    return entries;
+    return firstOffset.map(start ->
+        new AbortedTxn(TransactionIndex.VERSION, producerId, start, offset, lastStableOffset));
   }
 
   /** Whether a transaction that began at or below an offset has not met its marker yet. */
@@ -84,7 +88,8 @@ final class RebuiltTransactionIndex {
    * @param logEndOffset on the broker, after the last fetch
    */
   boolean isComplete(long endOffset, long logEndOffset) {
-    return committed.isEmpty()
+    return !lacksMarker
+        && committed.isEmpty()
         && (endOffset < logEndOffset
             || reported.values().stream().allMatch(firsts -> firsts.first() >= endOffset));
   }

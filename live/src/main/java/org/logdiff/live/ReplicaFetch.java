@@ -190,9 +190,10 @@ final class ReplicaFetch {
     }
     ControlRecord.Type type = batch.controlType(records);
     if (type.isEndTransaction()) {
-      for (AbortedTxn entry :
-          aborted.marker(header.producerId(), header.baseOffset(), type.abortsTransaction())) {
-        log.add(entry);
+      Optional<AbortedTxn> entry =
+          aborted.marker(header.producerId(), header.baseOffset(), type.abortsTransaction());
+      if (entry.isPresent()) {
+        log.add(entry.get());
       }
     }
   }

@@ -693,6 +693,72 @@ class ClusterFetchTest {
             .anyMatch(note -> note.leavesVerdictOpen() && note.why().contains("ABORT marker")));
   }
 
+  /** The broker's own index is intact, whichever marker its log has lost. */
+  @Test
+  void aLostAbortMarkerIsNotCalledADamagedIndex() throws IOException {
+    List<AbortedTxn> entries = serveAborts();
+    AbortedTxn lost =
+        entries.stream()
+            .filter(one ->
+                entries.stream()
+                    .anyMatch(later ->
+                        later.producerId() == one.producerId()
+                            && later.lastOffset() > one.lastOffset()))
+            .findFirst()
+            .orElseThrow();
+    on(2).clean(lost.lastOffset());
+    ComparisonReport report = firstRead(new PartitionSelection(List.of(), List.of("foo")));
+    List<NotExamined> notes = report.partitions().get(0).notExamined();
+    assertFalse(notes.toString().contains(".txnindex"), notes::toString);
+    assertTrue(notes.toString().contains("whose ABORT marker was not fetched"), notes::toString);
+    assertTrue(report.verdict() != Verdict.CONSISTENT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"delete, true", "compact, false"})
+  void aGapOnAllReplicasIsNamedUnlessTheTopicIsCompacted(String policy, boolean isNamed)
+      throws IOException {
+    write("a=1", "b=2", "b=3", "c=4");
+    brokers.settings.put(
+        "foo", new FetchManifest.Settings(Map.of(), Map.of("cleanup.policy", policy)));
+    brokers.replicas.get(FOO).values().forEach(replica -> replica.clean(1));
+    ComparisonReport report = firstRead(new PartitionSelection(List.of(), List.of("foo")));
+    assertEquals(Verdict.CONSISTENT, report.verdict());
+    assertEquals(
+        isNamed ? List.of("offset 1") : List.of(),
+        report.partitions().get(0).notExamined().stream()
+            .filter(note -> note.has(NotExamined.Cause.FAULT_FITS_TOO))
+            .map(NotExamined::what)
+            .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void withTheMetadataLogAGapInATopicThatWasNeverCompactedIsALoss(boolean isLost)
+      throws IOException {
+    List<Path> disks = Samples.named("not-compacted").brokers();
+    List<List<Path>> logDirs = disks.stream().map(List::of).toList();
+    brokers = ModelBrokers.of(logDirs, Comparison.run(request(logDirs), Progress.NONE));
+    brokers.replicas.keySet().retainAll(Set.of(FOO));
+    brokers.settings.put(
+        "foo", new FetchManifest.Settings(Map.of(), Map.of("cleanup.policy", "delete")));
+    long second = on(1).batches.higherKey(on(1).batches.firstKey());
+    if (isLost) {
+      brokers.replicas.get(FOO).values().forEach(replica -> replica.clean(second));
+    }
+    firstRead(new PartitionSelection(List.of(), List.of("foo")));
+    Path metadata = Files.createDirectory(folder.resolve("broker-1/__cluster_metadata-0"));
+    try (Stream<Path> files = Files.list(disks.get(0).resolve("__cluster_metadata-0"))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, metadata.resolve(file.getFileName()));
+      }
+    }
+    ComparisonReport report = compare();
+    assertEquals(
+        isLost ? Set.of(FindingKind.SEGMENT_LOST_ON_ALL_REPLICAS) : Set.of(), kinds(report));
+    assertEquals(!isLost, report.verdict() == Verdict.CONSISTENT);
+  }
+
   @Test
   void onlyAnEntryThatNoMarkerHasPassedCanEndBeyondTheCopy() {
     RebuiltTransactionIndex aborted = new RebuiltTransactionIndex();
@@ -702,7 +768,7 @@ class ClusterFetchTest {
     assertFalse(aborted.isComplete(1, 1));
     aborted.marker(7, 1, false);
     assertFalse(aborted.isComplete(2, 3));
-    assertEquals(1, aborted.marker(7, 2, true).size());
+    assertTrue(aborted.marker(7, 2, true).isPresent());
     assertTrue(aborted.isComplete(3, 3));
   }
 

@@ -42,8 +42,34 @@ public final class MissingSegmentFinding {
     });
   }
 
+  /** For a gap in all fetched replicas of a topic that was never compacted. */
+  public static Finding onAllFetched(String partition, String topicId, OffsetRange offsets) {
+    return lostOnAll(partition, topicId, offsets)
+        .confidence(Confidence.DERIVED)
+        .reasoning(
+            List.of(
+                new Step(
+                    Confidence.OBSERVED,
+                    "every broker has answered a fetch of these offsets with later records",
+                    null),
+                new Step(
+                    Confidence.DERIVED,
+                    "the metadata log shows that the topic was never compacted, so its offsets have no gaps",
+                    "5.5")))
+        .build();
+  }
+
   private static Finding onAll(
       String partition, String topicId, OffsetRange offsets, List<Finding> ofEach) {
+    return lostOnAll(partition, topicId, offsets)
+        .confidence(Confidence.INFERRED)
+        .reasoning(ofEach.stream().flatMap(each -> each.reasoning().stream()).distinct().toList())
+        .assumptions(List.of("the segment was not left out of every copy"))
+        .exhibits(ofEach.stream().flatMap(each -> each.exhibits().stream()).toList())
+        .build();
+  }
+
+  private static FindingBuilder lostOnAll(String partition, String topicId, OffsetRange offsets) {
     FindingKind kind = FindingKind.SEGMENT_LOST_ON_ALL_REPLICAS;
     return new FindingBuilder(
             kind,
@@ -51,12 +77,7 @@ public final class MissingSegmentFinding {
             null,
             "all replicas lack the segment with offsets %d to %d, so its records are lost"
                 .formatted(offsets.first(), offsets.last()))
-        .confidence(Confidence.INFERRED)
-        .among(offsets.first(), List.of(offsets))
-        .reasoning(ofEach.stream().flatMap(each -> each.reasoning().stream()).distinct().toList())
-        .assumptions(List.of("the segment was not left out of every copy"))
-        .exhibits(ofEach.stream().flatMap(each -> each.exhibits().stream()).toList())
-        .build();
+        .among(offsets.first(), List.of(offsets));
   }
 
   /**
