@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.diagnosis.assess.CopyDoubts;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.InvalidConfigException;
@@ -38,6 +40,8 @@ import org.logdiff.format.disk.EvidenceView;
  * Arguments: the first seed, and the number of seeds.
  */
 final class RunningCopyCampaign {
+  static final String UNSTATED = "nothing says that it trusts the copy: ";
+
   private static final List<FileFault> FAULTS =
       Stream.of(FileFault.values()).filter(FileFault::isOfSegment).toList();
 
@@ -97,6 +101,10 @@ final class RunningCopyCampaign {
             .map(Finding::summary)
             .limit(1)
             .forEach(each -> violations.add(name + each));
+        report.findings().stream()
+            .filter(each -> each.severity() == Severity.ERROR && KindMeaning.asksWhoIsCorrect(each))
+            .filter(each -> !namesCopy(each) && !each.assumptions().contains(CopyDoubts.ONE_PASS))
+            .forEach(each -> violations.add(name + UNSTATED + each.summary()));
         List<String> open =
             report.notExamined().stream()
                 .filter(NotExamined::leavesVerdictOpen)

@@ -32,6 +32,18 @@ class RunningCopyLawTest {
         campaign.counts::toString);
   }
 
+  /** In these seeds, several passes tear the copies so that they look like a true loss. */
+  @Test
+  void anErrorThatOnlyTheCopyCausesNamesItsAssumption() {
+    LongStream.of(222_104, 222_161).forEach(campaign::judgeHealthy);
+
+    assertEquals(
+        List.of(),
+        campaign.violations.stream()
+            .filter(each -> each.contains(RunningCopyCampaign.UNSTATED))
+            .toList());
+  }
+
   @Test
   void afterATrueLossThePlanForTheSecondCopyHasARepair() {
     // In this seed, one answer of the operator leaves only an ABORT of which no file has a trace.

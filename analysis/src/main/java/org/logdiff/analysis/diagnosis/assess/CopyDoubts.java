@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.evidence.replica.LogEnd;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -36,6 +37,9 @@ import org.logdiff.format.layout.LogFileName;
  * not know how its evidence was copied.
  */
 public final class CopyDoubts {
+  public static final String ONE_PASS =
+      "no log cleaner made several passes while the logs were copied";
+
   private final List<Replica> replicas;
   private final boolean isCompacted;
   private final Cluster cluster;
@@ -132,8 +136,34 @@ public final class CopyDoubts {
     boolean isDifference =
         KindMeaning.asksWhoIsCorrect(finding)
             && KindTable.of(finding).verdict() == Verdict.INCONSISTENT;
+    if (torn >= 0) {
+      return Optional.of(isDifference ? onlyProbable(finding, torn) : doubted(finding, torn));
+    }
     return Optional.of(
-        torn < 0 ? finding : isDifference ? onlyProbable(finding, torn) : doubted(finding, torn));
+        isDifference && assumesOnePass(finding, own) ? withOnePass(finding) : finding);
+  }
+
+  /**
+   * Several passes during the copy can tear it in any way. That is too rare for a doubt, but it is
+   * an assumption if a cleaner may have been at work, and no outage speaks for the finding.
+   */
+  private boolean assumesOnePass(Finding finding, int own) throws IOException {
+    long offset = finding.exhibits().stream().findFirst().map(Exhibit::offset).orElse(-1L);
+    if (finding.assumptions().contains(ONE_PASS)
+        || (own >= 0 && (isStuck(own) || cluster.hadOutageAbove(own, offset)))) {
+      return false;
+    }
+    for (int r = 0; r < replicas.size(); r++) {
+      if (limitsOf(r).laterPass() == LaterPass.POSSIBLE || showsPass(r)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Finding withOnePass(Finding finding) {
+    return finding.inferredFrom(
+        Stream.concat(Stream.of(ONE_PASS), finding.assumptions().stream()).toList());
   }
 
   /** How much it takes to suppose that a copy is torn. */
