@@ -406,8 +406,10 @@ class DisputedValuesScriptTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void afterAProvenLossTheKeysAreOnlyOffered(boolean isAccepted) throws Exception {
+  @ValueSource(strings = {"", "yes\nno\n", "approve\n", "write\n", "yes at the question"})
+  void afterAProvenLossTheKeysAreOnlyOffered(String typed) throws Exception {
+    boolean isLate = typed.equals("yes at the question");
+    boolean isAccepted = isLate || typed.equals("write\n");
     logdiff(
         List.of(
             "--bootstrap-server",
@@ -417,7 +419,9 @@ class DisputedValuesScriptTest {
             "--no-unclean-election",
             "--plan-script",
             tools.file("script").toString()));
-    Run run = execute(isAccepted ? "yes\n" : "").ends(0, "as new events", "is carried out");
+    Run run =
+        isLate ? tools.answerLater("script", () -> "yes\n", "--execute", SERVER) : execute(typed);
+    run.ends(0, "as new events", "is carried out");
     assertTrue(
         run.said().matches("(?s).*3 tombstones.*\\.change-\\w+\\.csv\nAnswer yes.*"), run.said());
     assertTrue(cluster.changes.contains(REBUILD));

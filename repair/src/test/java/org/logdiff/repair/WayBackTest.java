@@ -61,7 +61,7 @@ class WayBackTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"remedy,no", "script,no", "script,yes"})
+  @CsvSource({"remedy,no", "script,no", "script,write"})
   void oneCommandPutsBackAllButTheKeysThatWereWrittenSince(String script, String writes)
       throws Exception {
     Run run = repair(script, writes + "\n");
@@ -81,7 +81,7 @@ class WayBackTest {
   void aLaterAnswerOverrulesTheStatementWithOneApproval(boolean isList) throws Exception {
     incident.compare();
     String answer = isList ? list() : incident.table(incident.live::contains);
-    repair("script", "yes\n");
+    repair("script", "write\n");
 
     incident.answer(answer, "").ends(1, "overrules your statement").never("has proven");
     Run run = incident.answer(answer, "approve\n").ends(0);
@@ -90,7 +90,7 @@ class WayBackTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"no", "yes"})
+  @ValueSource(strings = {"no", "write"})
   void aSecondUndoRevivesNoKeyWhoseDeletionIsCompactedAway(String writes) throws Exception {
     Run run = repair("script", writes + "\n");
     incident.produce(incident.disputed.get(1), null);

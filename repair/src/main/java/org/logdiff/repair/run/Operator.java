@@ -16,6 +16,7 @@ import org.logdiff.cli.console.Console;
 public final class Operator {
   private static final String YES = "yes";
   private static final String APPROVE = "approve";
+  private static final String WRITE = "write";
 
   private final Console console;
   private final BufferedReader typed;
@@ -96,15 +97,36 @@ public final class Operator {
     }
   }
 
-  /** A yes that was there before the question may be meant for another one, and does not count. */
   public boolean approves(String what) throws IOException {
+    return consents(
+        "Type yes to approve %s (in a pipe, give %s):".formatted(what, APPROVE), APPROVE);
+  }
+
+  /**
+   * These writes have a word of their own, because an approval that was not needed stays unread.
+   */
+  public boolean wantsOfferedWrites() throws IOException {
+    return consents(
+        "Answer yes to write these keys (in a pipe, give %s), or anything else to go on without:"
+            .formatted(WRITE),
+        WRITE);
+  }
+
+  /**
+   * For what cannot be taken back. A yes that was there before the question may be meant for
+   * another one, and does not count.
+   *
+   * @param word the answer that counts whenever it was given
+   */
+  private boolean consents(String prompt, String word) throws IOException {
     boolean isEarly = typed.ready();
-    String answer = ask("", "Type yes to approve " + what + ":");
+    String answer = ask("", prompt);
     if (isEarly && answer.equals(YES)) {
       say(
-          "This yes came before the question, so it may be meant for another one. In a pipe, give the word approve.");
+          "This yes came before the question, so it may be meant for another one. In a pipe, give the word %s."
+              .formatted(word));
     }
-    return answer.equals(APPROVE) || (!isEarly && answer.equals(YES));
+    return answer.equals(word) || (!isEarly && answer.equals(YES));
   }
 
   /** Where the answers come from, for the log. */

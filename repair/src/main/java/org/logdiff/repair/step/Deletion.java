@@ -151,8 +151,8 @@ final class Deletion {
     } catch (BadInput e) {
       throw new Stop("no tombstone was written.", List.of(e.getMessage()));
     }
-    if (run.operator.isAttended()) {
-      run.operator.confirm("Should this change be written?");
+    if (run.operator.isAttended() && !run.operator.approves("this change")) {
+      throw new Stop("the change is not approved, so no tombstone was written.");
     }
     // Beside the journal, the saved values pass for that journal's own.
     String saved = PosixShell.word(journal.toString().replaceFirst("\\.journal$", "") + ".jsonl");

@@ -129,8 +129,7 @@ record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
     }
     gate.select(offered, KeyGate.Writes.ALL);
     gate.offer();
-    if (run.operator.agrees(
-        "", "Answer yes to write these keys, or anything else to go on without:")) {
+    if (run.operator.wantsOfferedWrites()) {
       gate.ask();
       write("Have they restored their stores since the repair?");
     } else {

@@ -135,7 +135,7 @@ record RebuildGate(
     if (!unseen.isEmpty() || clearances.stream().anyMatch(RebuildClearance::needsApproval)) {
       if (!run.operator.approves("this rebuild")) {
         throw new Stop(
-            "the rebuild is not approved. To approve it in an unattended run, give the word approve on standard input.");
+            "the rebuild is not approved. Answer yes at the question, or give approve in a pipe.");
       }
       run.log.add("approval", "the rebuild on broker " + broker + ", " + run.operator.source());
     }
