@@ -70,6 +70,14 @@ class RemedyScriptTest {
     run().ends(0, "Comparing the replicas");
   }
 
+  @Test
+  void aScriptThatWritesNothingOffersNoWayBack() throws Exception {
+    prepare(keys("user-17"));
+    cluster.lostDeletions.clear();
+    run().ends(0, "that no replica has any more").never("To undo");
+    assertEquals(List.of(), deleted());
+  }
+
   /** Each byte and each character up to U+00FF: alone, and at the start, middle and end. */
   private static List<Bytes> keysOfAllBytes() {
     Set<Bytes> keys =

@@ -25,12 +25,19 @@ public record PlanFile(String name, RepairPlan plan, String checksum, Path work)
   private static final String AGAIN =
       " Use the file as logdiff wrote it, or compare again for a new script.";
 
+  /** A shell that reads the script from its standard input gives its own name for the script's. */
+  private static final String AS_FILE =
+      " The script must be a file, as in bash FILE: it cannot come from standard input or a pipe.";
+
   /** Reads byte by byte, as in ISO 8859-1, so that each key stays as it is. */
   public static PlanFile read(String name, Path work) throws IOException {
+    if (!Files.isRegularFile(Path.of(name))) {
+      throw new Stop("there is no file " + name + "." + AS_FILE);
+    }
     try (BufferedReader lines = Files.newBufferedReader(Path.of(name), ISO_8859_1)) {
       if (lines.lines().noneMatch(Script.BEGIN::equals)) {
         throw new Stop(
-            name + " is no script of this release of logdiff, or was cut short." + AGAIN);
+            name + " is no script of this release of logdiff, or was cut short." + AGAIN + AS_FILE);
       }
       StringBuilder fields = new StringBuilder();
       String line = next(lines, name);

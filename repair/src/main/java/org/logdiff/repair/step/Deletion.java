@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -86,8 +87,9 @@ final class Deletion {
     }
     KeyWrites.confirmReaders(run, run.plan.deletions().streamsReaders());
     Map<TopicPartition, Long> searched = new LinkedHashMap<>(run.plan.deletions().searchedUpTo());
-    if (run.acts()) {
-      searched.putAll(passGate(rows, partitions));
+    Optional<Path> backup = run.acts() ? Optional.of(backUp(partitions)) : Optional.empty();
+    if (backup.isPresent()) {
+      searched.putAll(passGate(rows, backup.get()));
     }
     Path watched = isOfCandidates ? withOtherSerializations(rows) : rows;
     run.picture.checkAllInSync(
@@ -107,6 +109,9 @@ final class Deletion {
     if (isOfCandidates && !facts.containsAll(NeededFact.TO_DELETE_CANDIDATES)) {
       throw new IllegalStateException("a check before the deletion of candidates was skipped");
     }
+    if (Files.size(run.work("released")) > 0) {
+      showWayBack(backup.orElseThrow()); // before the writes, which a kill can interrupt
+    }
     KeyWrites.writeRows(run, journal, run.work("released"), KeyWriter.TOMBSTONES_JOB);
     if (isOfCandidates && run.writer(journal).countNewValues(watched, searched) > 0) {
       throw new Stop(
@@ -125,14 +130,14 @@ final class Deletion {
     return List.copyOf(partitions);
   }
 
+  private Path backUp(List<TopicPartition> partitions) throws IOException {
+    return backups
+        .backUp(partitions)
+        .orElseThrow(() -> new Stop("the backup is not complete, so no tombstone was written."));
+  }
+
   /** The gate saves the values, shows the change, and releases the writer's rows. */
-  private Map<TopicPartition, Long> passGate(Path rows, List<TopicPartition> partitions)
-      throws IOException {
-    Path backup =
-        backups
-            .backUp(partitions)
-            .orElseThrow(
-                () -> new Stop("the backup is not complete, so no tombstone was written."));
+  private Map<TopicPartition, Long> passGate(Path rows, Path backup) throws IOException {
     Map<TopicPartition, Long> searched;
     run.picture.describe();
     try (EvidenceView view = run.console.view().newRun()) {
@@ -154,6 +159,11 @@ final class Deletion {
     if (run.operator.isAttended() && !run.operator.approves("this change")) {
       throw new Stop("the change is not approved, so no tombstone was written.");
     }
+    established(NeededFact.BACKUP_IS_COMPLETE);
+    return searched;
+  }
+
+  private void showWayBack(Path backup) {
     // Beside the journal, the saved values pass for that journal's own.
     String saved = PosixShell.word(journal.toString().replaceFirst("\\.journal$", "") + ".jsonl");
     run.operator.say(
@@ -169,8 +179,6 @@ final class Deletion {
                     .collect(Collectors.joining(" "))));
     run.operator.say(
         "To put only one value back, write --put-back KEY in place of --put-back-all.");
-    established(NeededFact.BACKUP_IS_COMPLETE);
-    return searched;
   }
 
   /**

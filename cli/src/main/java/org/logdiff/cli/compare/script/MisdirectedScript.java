@@ -83,7 +83,7 @@ public final class MisdirectedScript {
     lines.addAll(List.of("", "    sh FILE HOST:PORT [CLIENT.PROPERTIES]", ""));
     lines.addAll(
         ScriptText.wrapped(
-            "The first run only writes the list FILE.candidates. The owner of the application changes keep to delete there, for each value that should be gone. The next run deletes only those values."));
+            "The first run only writes the list FILE.candidates. The owner of the application changes keep to delete there, for each value that should be gone. The next run deletes those values, and only those. It needs no --execute, has no dry run, and asks first only at a terminal."));
     lines.addAll(
         ScriptText.wrapped(
             "Stop the producers of the listed keys first: Kafka has no conditional write. The program logdiff-repair writes nothing unless the cluster and the topics are those that were searched, all replicas are in the ISR, no listed key was written since to any partition, and it has backed up the replicas. Then it reads back, and reports any write that came between. It can be run again. Its status is 0 only if it has left out nothing."));

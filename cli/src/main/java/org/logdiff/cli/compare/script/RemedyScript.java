@@ -19,7 +19,7 @@ import org.logdiff.analysis.report.PartitionReport;
  */
 public final class RemedyScript {
   private static final String CONDITIONS =
-      "Stop the producers of the listed keys first: Kafka has no conditional write. The program logdiff-repair writes nothing unless the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. It first backs up the replicas, checks the keys against that backup, saves their values and shows the change. Afterwards it reads back, writes a producer's record again if that came between, and compares the replicas. It can be run again. Its status is 0 only if it has left out nothing.";
+      "This script needs no --execute, has no dry run, and asks before it writes only at a terminal. Stop the producers of the listed keys first: Kafka has no conditional write. The program logdiff-repair writes nothing unless the cluster and the topics are those that were compared, all replicas are in the ISR, and no listed key was written since. It first backs up the replicas, checks the keys against that backup, saves their values and shows the change. Afterwards it reads back, writes a producer's record again if that came between, and compares the replicas. It can be run again. Its status is 0 only if it has left out nothing.";
 
   private RemedyScript() {}
 
