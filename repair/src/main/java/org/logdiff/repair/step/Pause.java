@@ -43,9 +43,20 @@ final class Pause {
     return lifted.contains(topic);
   }
 
-  /** Whether this run has found a pause that its state directory does not know. */
+  /** Whether this run has found a pause, or a rebuild, that its state directory does not know. */
   boolean isPausedElsewhere() {
     return isPausedElsewhere;
+  }
+
+  void noticeOtherRun() {
+    isPausedElsewhere = true;
+  }
+
+  /** Whether the topic's own lags are those that logdiff sets. */
+  boolean isOwn(String topic) {
+    return run.picture.topics().containsKey(topic)
+        && run.picture.topics().get(topic).ownSettings().entrySet().stream()
+            .anyMatch(each -> CompactionPause.isOwn(each.getKey(), each.getValue()));
   }
 
   boolean isNoted(String topic) {
@@ -93,8 +104,9 @@ final class Pause {
 
   private void explainEarlierPause(String topic) {
     run.operator.say("  " + topic + ": compaction is paused already");
-    if (!isNoted(topic) && !run.state().hasChangesIn(run.picture.topics().keySet())) {
-      isPausedElsewhere = true;
+    if (!isNoted(topic)
+        && (isPausedElsewhere || !run.state().hasChangesIn(run.picture.topics().keySet()))) {
+      noticeOtherRun();
       run.operator.say(
           "  No script has noted that pause in %s. If an earlier round ran on another host, give a copy of its state directory as STATE_DIR, or the preferred leaders that it moved stay moved."
               .formatted(run.variables.stateDirectory(run.cluster().id())));

@@ -86,6 +86,7 @@ final class PlanJob implements Job {
     }
     if (!run.notes().isDone(Verification.COMPARED)) {
       new Rights(run).check();
+      finishUnnotedRebuild();
     }
     tasks.postponement.postponeForStoppedBrokers();
     doSteps();
@@ -114,10 +115,19 @@ final class PlanJob implements Job {
     run.operator.say(
         "An earlier run was interrupted in the rebuild of %s. That comes first."
             .formatted(Lists.names(run.state().rebuild.partitions())));
-    if (run.acts()) {
-      tasks.pause.relyOn(run.state().paused.topics());
-      tasks.readmission.takeOver();
-      tasks.pause.relyOn(List.of());
+    tasks.readmission.takeOver(run.state().paused.topics());
+  }
+
+  /** The backup and the saved keys mean nothing for a replica that is gone, so this comes first. */
+  private void finishUnnotedRebuild() throws IOException {
+    tasks.unnoted.missingInWords().forEach(run.operator::say);
+    tasks
+        .unnoted
+        .throttleInWords()
+        .ifPresent(what -> run.operator.say("The script leaves " + what));
+    if (!tasks.unnoted.addMissingReplicas()) {
+      throw new Stop(
+          "the missing replicas are not added without the answer yes. If they were removed on purpose, compare again for a new script.");
     }
   }
 

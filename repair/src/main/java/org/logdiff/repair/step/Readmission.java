@@ -46,6 +46,27 @@ record Readmission(
     }
   }
 
+  /**
+   * For the rebuild of an earlier run. A dry run only notes that its replicas would be back.
+   *
+   * @param pausedTopics they are to be paused while the broker copies
+   */
+  void takeOver(List<String> pausedTopics) throws IOException {
+    if (run.acts()) {
+      pause.relyOn(pausedTopics);
+      takeOver();
+      pause.relyOn(List.of());
+    } else {
+      run.notes()
+          .addRows(
+              entries().stream()
+                  .filter(
+                      each -> !run.picture.of(each.partition()).replicas().contains(each.broker()))
+                  .map(Entry::doneRow)
+                  .toList());
+    }
+  }
+
   /** For a rebuild that an earlier run, or a refusal, has left unfinished. */
   void takeOver() throws IOException {
     // A broker can still describe the replica that was taken out a moment ago.

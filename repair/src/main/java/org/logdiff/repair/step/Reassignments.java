@@ -46,6 +46,8 @@ record Reassignments(
         && unbuilt.isEmpty()) {
       run.operator.say("The replicas of broker " + broker + " are rebuilt already.");
     }
+    run.picture.lookUntil(() -> unbuilt.keySet().stream().allMatch(each -> has(broker, each)));
+    unbuilt.keySet().forEach(each -> checkHas(broker, each));
     Map<TopicPartition, Step.Copying> needed = gate.pass(RebuildGate.Way.REASSIGN, broker, unbuilt);
     List<List<TopicPartition>> batches =
         needed.keySet().stream()
@@ -92,10 +94,9 @@ record Reassignments(
     List<Readmission.Entry> entries = new ArrayList<>();
     Map<TopicPartition, List<Integer>> fewer = new LinkedHashMap<>();
     for (TopicPartition partition : batch) {
-      List<Integer> replicas = replicasAfterwards(broker, partition, planned.get(partition));
-      if (run.picture.of(partition).replicas().contains(broker)) {
-        fewer.put(partition, Lists.except(replicas, List.of(broker)));
-      }
+      checkCanSpare(broker, partition, planned.get(partition));
+      List<Integer> replicas = run.picture.of(partition).replicas();
+      fewer.put(partition, Lists.except(replicas, List.of(broker)));
       entries.add(
           new Readmission.Entry(
               partition,
@@ -125,25 +126,23 @@ record Reassignments(
   }
 
   /** Stops unless the partition can do without the broker for a while. */
-  private List<Integer> replicasAfterwards(
-      int broker, TopicPartition partition, Step.Copying planned) throws IOException {
+  private void checkCanSpare(int broker, TopicPartition partition, Step.Copying planned) {
     run.picture.checkNotReassigned(partition);
     checks.checkSourceLeads(partition, planned.sources());
-    List<Integer> replicas = run.picture.of(partition).replicas();
-    if (replicas.contains(broker)) {
-      checks.checkIsrWithout(broker, partition);
-      return replicas;
-    }
-    if (!planned.assigned().contains(broker)
-        || !Lists.haveSameMembers(replicas, Lists.except(planned.assigned(), List.of(broker)))) {
+    checkHas(broker, partition);
+    checks.checkIsrWithout(broker, partition);
+  }
+
+  private boolean has(int broker, TopicPartition partition) {
+    return run.picture.of(partition).replicas().contains(broker);
+  }
+
+  private void checkHas(int broker, TopicPartition partition) {
+    if (!has(broker, partition)) {
       throw new Stop(
           "broker %s has no replica of %s any more: its replicas are %s. Compare again for a new script."
-              .formatted(broker, partition, Lists.ids(replicas)));
+              .formatted(broker, partition, Lists.ids(run.picture.of(partition).replicas())));
     }
-    run.operator.confirm(
-        "%s has the replicas %s, and had %s. Was a rebuild interrupted, so that broker %s is to be added again?"
-            .formatted(partition, Lists.ids(replicas), Lists.ids(planned.assigned()), broker));
-    return planned.assigned();
   }
 
   private void drop(
@@ -171,10 +170,8 @@ record Reassignments(
     }
     run.state().setDropped(false);
     run.state().rebuild.replace(entries.stream().map(Readmission.Entry::line).toList());
-    if (!fewer.isEmpty()) {
-      leadership.reassign(fewer, Leadership.Purpose.REPAIR);
-      run.waits.until("broker " + broker + " is no replica", () -> leadership.areAssigned(fewer));
-    }
+    leadership.reassign(fewer, Leadership.Purpose.REPAIR);
+    run.waits.until("broker " + broker + " is no replica", () -> leadership.areAssigned(fewer));
     readmission.finish();
     if (!run.notes().rebuilt().getOrDefault(batch.getFirst(), Set.of()).contains(broker)) {
       throw new Stop(

@@ -11,12 +11,13 @@ import org.logdiff.repair.run.Stop;
 /** The parts that do a plan's work, and which of them does each task. */
 final class Tasks {
   final Postponement postponement;
-  final Pause pause;
   final Readmission readmission;
   final KeyWrites writes;
+  final UnnotedChanges unnoted;
   final Undoing undoing;
 
   private final Run run;
+  private final Pause pause;
   private final Strimzi strimzi;
   private final Leadership leadership;
   private final Backups backups;
@@ -61,7 +62,9 @@ final class Tasks {
     starts = new Starts(run, routing, rebuildGate, backups, pause, throttle, checks);
     byHand = new ByHand(run, pause, routing, rebuildGate, postponement);
     verification = new Verification(run, postponement);
-    undoing = new Undoing(run, verification, pause, strimzi, throttle, leadership, postponement);
+    unnoted = new UnnotedChanges(run, readmission, pause, throttle);
+    undoing =
+        new Undoing(run, verification, pause, strimzi, throttle, leadership, postponement, unnoted);
   }
 
   void carryOut(Step step) throws IOException {

@@ -2,10 +2,12 @@ package org.logdiff.repair.step;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -31,6 +33,9 @@ final class Throttle {
    * broker can still describe a throttle that was just removed, which must not pass for another's.
    */
   private final Map<Notes.Line, Map.Entry<String, String>> lastSet = new HashMap<>();
+
+  /** The topics whose throttle an earlier run has noted, and this run has removed. */
+  private final Set<String> takenOver = new HashSet<>();
 
   Throttle(Run run) {
     this.run = run;
@@ -78,6 +83,21 @@ final class Throttle {
     }
   }
 
+  /** Whether a replica is throttled as this class does it, but not by these notes. */
+  boolean isUnnoted(int broker, TopicPartition partition) {
+    Notes.Line key = Notes.Line.of(TOPICS, partition.topic(), REPLICAS);
+    String described = run.picture.topics().get(partition.topic()).ownSettings().get(REPLICAS);
+    return noted(key).isEmpty()
+        && !takenOver.contains(partition.topic())
+        && List.of(earlier(key, described).split(",", -1))
+            .contains(partition.partition() + ":" + broker);
+  }
+
+  static String leftInWords(List<TopicPartition> throttled) {
+    return "the throttle of %s, whose earlier settings are not noted here. Unless you want it, take those replicas out of the topics' %s, and check the broker's %s."
+        .formatted(Lists.names(throttled), REPLICAS, RATE);
+  }
+
   /** Empty if there was no such setting. */
   private String earlier(Notes.Line key, String described) {
     Map.Entry<String, String> last = lastSet.get(key);
@@ -115,6 +135,10 @@ final class Throttle {
           earlier.isEmpty() ? Map.of() : Map.of(line.field(2), earlier),
           earlier.isEmpty() ? List.of(line.field(2)) : List.of());
       run.state().throttle.forget(line::equals);
+      if (line.field(0).equals(TOPICS)
+          && !lastSet.containsKey(Notes.Line.of(TOPICS, line.field(1), REPLICAS))) {
+        takenOver.add(line.field(1));
+      }
     }
   }
 

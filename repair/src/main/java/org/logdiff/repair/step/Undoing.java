@@ -26,7 +26,8 @@ record Undoing(
     Strimzi strimzi,
     Throttle throttle,
     Leadership leadership,
-    Postponement postponement) {
+    Postponement postponement,
+    UnnotedChanges unnoted) {
 
   void resumeCompaction(Step step) throws IOException {
     verification.check();
@@ -59,7 +60,7 @@ record Undoing(
     Map<TopicPartition, List<Integer>> earlier = run.state().order.listsOf(visibleTopics());
     earlier.keySet().removeIf(each -> !postponement.isFinished(each));
     if (earlier.isEmpty()) {
-      run.operator.say("No script has changed the order of these replicas, so it stays.");
+      run.operator.say("No earlier order of these replicas is noted, so their order stays.");
     } else if (run.acts() || run.picture.areAllInSync(earlier.keySet())) {
       leadership.restore(earlier, Leadership.Purpose.REPAIR);
     } else {
@@ -101,15 +102,35 @@ record Undoing(
     }
   }
 
-  /** For --restore. */
+  /** For --restore. It goes by the notes, and by what the cluster shows of this plan. */
   void giveUp() throws IOException {
-    if (run.state().hasChangesIn(visibleTopics())) {
+    List<String> missing = unnoted.missingInWords();
+    missing.forEach(run.operator::say);
+    if (!missing.isEmpty() && !unnoted.addMissingReplicas()) {
+      run.operator.say("The missing replicas are not added without the answer yes.");
+    }
+    List<String> found = unnoted.settingsInWords();
+    List<String> left = unnoted.beyondUndoing();
+    List<String> paused = unnoted.pausedTopics();
+    Map<TopicPartition, List<Integer>> orders = unnoted.earlierOrders();
+    left.forEach(run.operator::leaveOut);
+    if (!found.isEmpty()) {
+      run.operator.say("The cluster shows these changes, which no script has noted here:");
+      found.forEach(line -> run.operator.say("  " + line));
+      unnoted.checkNotReassigned();
+    }
+    if (!found.isEmpty() || run.state().hasChangesIn(visibleTopics())) {
       leftChanges().forEach(run.operator::say);
       run.operator.confirm(
           "Unless the replicas are repaired, a wrong one can lead again, and compaction can remove what it still lacks. Undo these changes now?");
     }
+    leadership.restore(orders, Leadership.Purpose.UNDO);
     undo(visibleTopics());
-    run.operator.say("The changes that the scripts have noted are undone.");
+    pause.end(paused, unnoted.lagsBeforePause());
+    run.operator.say(
+        left.isEmpty()
+            ? "The changes that the scripts have noted, or that the cluster shows of this plan, are undone."
+            : "Not everything is undone: see to what is left out above.");
   }
 
   /** Undoes what any round has changed in these topics. */
