@@ -114,6 +114,22 @@ class PlanFileTest {
     assertEquals(List.of(), cluster.calls);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"lost-abort-marker-tv2-killed", "lost-commit-marker-tv2-killed"})
+  void aFetchWouldShowALostMarkerWhoseRecordsAreLeft(String sample) throws IOException {
+    Program.run(
+        TestConsole.pipe().console,
+        "samples/captured/" + sample,
+        "--partition=foo-0",
+        "--plan-script=" + host.file("other"));
+    assertTrue(Files.readString(host.file("other")).contains("showInFetch: true"));
+  }
+
+  @Test
+  void aScriptOnStandardInputIsRefused() {
+    host.run("bash", "", Host.SERVER).ends(1, "The script must be a file");
+  }
+
   @Test
   void aCommentAndTheLineEndsMayChange() throws IOException {
     Files.writeString(

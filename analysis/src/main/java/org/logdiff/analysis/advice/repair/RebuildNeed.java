@@ -8,6 +8,7 @@ import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FaultyPart;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.MarkerFacts;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Verdict;
 
@@ -30,19 +31,24 @@ public enum RebuildNeed {
                 || KindTable.of(each).verdict() != Verdict.CONSISTENT);
   }
 
+  /** What a fetch has found, another fetch would find again. */
+  public static boolean showsInFetch(Assessment planned) {
+    return faults(planned).findAny().isPresent()
+        && (planned.isWhollyFetched() || faults(planned).allMatch(RebuildNeed::isInServedBatches));
+  }
+
   /**
    * A fetch gets the batches that a broker serves. It does not show the indexes, the snapshots and
    * the checkpoints, nor damage that the broker skips. A lost marker can be left only in the
-   * producer's state, once the cleaner has removed the transaction's records.
+   * producer's state, once the cleaner or retention has removed the transaction's records.
    */
-  public static boolean showsInFetch(Assessment planned) {
-    return faults(planned).findAny().isPresent()
-        && faults(planned)
-            .allMatch(each ->
-                KindTable.faultyPartOf(each) == FaultyPart.OTHER
-                    && !KindTable.of(each).lack().isMarker()
-                    && (KindMeaning.of(each).isLack()
-                        || KindMeaning.of(each) == KindMeaning.CONTRADICTION));
+  private static boolean isInServedBatches(Finding fault) {
+    MarkerFacts marker = fault.detail().marker();
+    boolean isOnlyInProducerState =
+        fault.key() == null && (marker.isTransactionGone() || marker.beginsBelowLogStart());
+    return KindTable.faultyPartOf(fault) == FaultyPart.OTHER
+        && !isOnlyInProducerState
+        && (KindMeaning.of(fault).isLack() || KindMeaning.of(fault) == KindMeaning.CONTRADICTION);
   }
 
   /**

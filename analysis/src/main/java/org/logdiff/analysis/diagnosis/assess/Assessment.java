@@ -104,8 +104,19 @@ public final class Assessment {
 
   /** Whether a replica was fetched from a running broker: only then are segment borders unknown. */
   public boolean isFetched() {
+    return !fetchedNames().isEmpty();
+  }
+
+  /** Whether no replica was read from its broker's files. */
+  public boolean isWhollyFetched() {
+    return fetchedNames().containsAll(replicas.stream().map(AssessedReplica::name).toList());
+  }
+
+  private List<String> fetchedNames() {
     return facts.comparison().coverage().unknown().stream()
-        .anyMatch(unknown -> unknown.kind().equals("segment-borders"));
+        .filter(unknown -> unknown.kind().equals("segment-borders"))
+        .flatMap(unknown -> unknown.replicas().stream())
+        .toList();
   }
 
   public boolean isOfSlimCopy() {

@@ -259,14 +259,7 @@ public final class RepairTrial {
   private void repeatOnAnotherHost() throws Exception {
     ClusterShape before = ClusterShape.of(stage.control());
     Map<Path, FileTime> created = creationTimes();
-    String script = "STATE_DIR=$PWD/other-host bash all.sh ";
-    if (cluster.release().needsZooKeeper()) {
-      // There the backup cannot show that the faults of lost markers are gone, so the script asks.
-      tools.start(script + "--execute").ends(1, "the rebuild is not approved");
-      tools.start("echo yes | " + script + "--restore").ends(0, "are undone");
-    } else {
-      tools.start(script + "--execute").ends(0, "are not rebuilt");
-    }
+    tools.start("STATE_DIR=$PWD/other-host bash all.sh --execute").ends(0, "are not rebuilt");
     expect(created, creationTimes(), "the times at which the replicas were created");
     before.expectIn(stage.control(), "after the finished plan");
     compare("", 0);
