@@ -350,12 +350,12 @@ public final class EvidenceScan implements AutoCloseable {
         replicas.stream().map(Replica::abortedEntries).toList(), ranges, survey.byProducer);
   }
 
-  private TransactionLedger ledger(DeletedBatches deleted) {
+  private TransactionLedger ledger(DeletedBatches deleted) throws IOException {
     ByProducer<LostOnAll> lost = new ByProducer<>(lostOnAll, LostOnAll::producerId);
     return new TransactionLedger(
         survey.byProducer,
         ranges,
-        survey.nobody,
+        DivergedOffsets.addedTo(survey.nobody, replicas, ranges),
         deleted,
         word,
         (producerId, offset) ->
