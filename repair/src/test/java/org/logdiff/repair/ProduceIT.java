@@ -111,6 +111,11 @@ class ProduceIT {
   }
 
   @Test
+  void anExportInThePlaceOfThePropertiesIsRefused() throws IOException {
+    produce(1, folder.resolve("saved.jsonl"), List.of("1"), "in the place of CLIENT.PROPERTIES");
+  }
+
+  @Test
   void aMissingPartitionIsRefused() throws IOException {
     produce(1, Path.of("/dev/null"), List.of("1"), "Nothing was written: there is no " + topic);
   }

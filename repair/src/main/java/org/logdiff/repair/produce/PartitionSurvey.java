@@ -36,6 +36,7 @@ final class PartitionSurvey {
 
     boolean isDeletedByUndone;
     boolean isNamed;
+    boolean mayBeDeleted;
 
     // The key's latest record in the log, or null. Its line is 0 if the file lacks it.
     Position inLog;
@@ -58,6 +59,10 @@ final class PartitionSurvey {
   private long oldestTimestampMs = Long.MAX_VALUE;
   private TopicRules topic;
   private NewerRecords newer;
+  private long nextOffset;
+
+  /** The last offset without a committed record, dated by the record after it; null if none. */
+  private Position lastGap;
 
   PartitionSurvey(TopicPartition partition) {
     this.partition = partition;
@@ -113,6 +118,9 @@ final class PartitionSurvey {
     // The last records of a run that was killed may have been replicated meanwhile.
     long laterEnd = leaders.endOffset(partition, IsolationLevel.READ_UNCOMMITTED);
     read(leaders, end, laterEnd, patience);
+    if (nextOffset < laterEnd) {
+      lastGap = new Position(laterEnd - 1, Integer.MAX_VALUE, Long.MAX_VALUE);
+    }
     return laterEnd;
   }
 
@@ -127,6 +135,11 @@ final class PartitionSurvey {
 
   private void see(Leaders.Stored record) {
     newer.see(record);
+    if (nextOffset < record.offset()) {
+      lastGap =
+          new Position(record.offset() - 1, record.leaderEpoch(), record.message().timestampMs());
+    }
+    nextOffset = record.offset() + 1;
     Key key = keys.get(record.message().key());
     if (key == null) {
       return;
@@ -157,6 +170,14 @@ final class PartitionSurvey {
       throw new Stop("the file has changed since it was checked.");
     }
     return copies.inLog-- > 0;
+  }
+
+  /** Whether the record's key is absent, and a later tombstone of it can have been removed. */
+  boolean mayBeDeletedSince(Exported record, long nowMs) {
+    return key(record).inLog == null
+        && lastGap != null
+        && newer.isNewer(lastGap, record.position(), record.topicId())
+        && topic.mayHaveRemovedTombstone(record.message().timestampMs(), nowMs);
   }
 
   /** Among the file's own records, its lines give the order. */

@@ -34,7 +34,7 @@ public final class Produce extends DirectCommand {
 
       Produces a JSON export of logdiff again. That cannot be undone. It skips the records that the
       log has, so it can be run again. In a compacted topic it also skips each key that has a newer
-      record.
+      record, and asks before it produces a key that may have been deleted since.
 
         UNDONE_FILE        restores only the keys whose latest record is one of this file
         --delete-new-keys  also deletes those of them that have no record in FILE
@@ -63,7 +63,12 @@ public final class Produce extends DirectCommand {
   protected void carryOut() throws IOException {
     boolean deletes = words.size() == 5 && words.getLast().equals(DELETING);
     if (!deletes && (words.size() < 3 || words.size() > 4 || words.contains(DELETING))) {
-      throw new Stop("the arguments are " + OPERANDS + ".");
+      throw new Stop("the arguments are " + OPERANDS + ". " + Replay.ONE_AT_A_TIME);
+    } else if (words.get(1).endsWith(".jsonl")) {
+      // Any text passes for a properties file, so that export would be left out without a word.
+      throw new Stop(
+          words.get(1)
+              + " stands in the place of CLIENT.PROPERTIES. Give /dev/null there if the client needs no properties.");
     }
     Duration patience =
         variables.get("WAIT_SECONDS").isPresent() ? variables.longWait() : USUAL_PATIENCE;
@@ -75,7 +80,7 @@ public final class Produce extends DirectCommand {
       try (SequenceWriter writer =
           new KeyWriter(cluster.leaders(), journal, patience, patience, this::say, this::logChange)
               .sequences()) {
-        conclude(replay.run(cluster.leaders(), writer, patience));
+        conclude(replay.run(cluster.leaders(), writer, patience, this::askYesOrNo));
       }
     }
   }

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.row.Message;
 import org.logdiff.repair.produce.PartitionSurvey.Key;
 import org.logdiff.repair.run.Stop;
@@ -19,6 +22,15 @@ import org.logdiff.repair.writer.TopicRules;
 
 /** Gives the writer the records of an export that the logs lack, and names the skipped keys. */
 public final class Replay {
+  static final String ONE_AT_A_TIME = "To produce several exports, run this once for each.";
+
+  private static final int KEYS_NAMED = 10;
+
+  /** Asks whether keys are to be produced although a producer may have deleted them. */
+  public interface Approval {
+    boolean isGiven(String question) throws IOException;
+  }
+
   private final ExportFile file;
   private final Optional<ExportFile> undoneFile;
   private final boolean deletesNewKeys;
@@ -28,6 +40,9 @@ public final class Replay {
   private long deleted;
   private long present;
   private long outdated;
+  private long declined;
+  private long doubtfulKeys;
+  private boolean producesDoubtfulKeys;
 
   /** Reads both files to their ends, so that a bad line is found before anything is written. */
   public Replay(Path records, Optional<Path> undone, boolean deletesNewKeys, Consumer<String> out)
@@ -38,7 +53,19 @@ public final class Replay {
     this.out = out;
     file.forEach(record -> surveyOf(record).add(record));
     if (undoneFile.isPresent()) {
-      undoneFile.get().forEach(record -> surveyOf(record).addUndone(record));
+      Set<TopicPartition> own = Set.copyOf(partitions());
+      Set<TopicPartition> ofUndone = new HashSet<>();
+      undoneFile
+          .get()
+          .forEach(record -> {
+            surveyOf(record).addUndone(record);
+            ofUndone.add(record.partition());
+          });
+      if (!own.isEmpty() && !ofUndone.isEmpty() && Collections.disjoint(own, ofUndone)) {
+        throw new Stop(
+            "the two files are of different partitions, so the second cannot be an UNDONE_FILE. "
+                + ONE_AT_A_TIME);
+      }
     }
   }
 
@@ -54,7 +81,8 @@ public final class Replay {
    * @param patience for an open transaction
    * @return what was done, in words
    */
-  public String run(Leaders leaders, SequenceWriter writer, Duration patience) throws IOException {
+  public String run(Leaders leaders, SequenceWriter writer, Duration patience, Approval approval)
+      throws IOException {
     long fileTimeMs = Files.getLastModifiedTime(file.path()).toMillis();
     for (TopicPartition partition : partitions()) {
       TopicRules topic = writer.writable(partition.topic());
@@ -65,18 +93,58 @@ public final class Replay {
       writer.begin(
           partition, topic, survey.keys(), survey.read(leaders, topic, fileTimeMs, patience));
     }
+    askAboutAbsentKeys(approval);
     file.forEach(record -> produce(record, writer));
     if (undoneFile.isPresent()) {
       undoneFile.get().forEach(record -> deleteIfNew(record, writer));
     }
     writer.flush();
-    return "Records produced: %s. Already in the log: %s. Skipped for a newer record: %s.%s"
+    return "Records produced: %s. Already in the log: %s. Skipped for a newer record: %s.%s%s"
         .formatted(
-            produced, present, outdated, deletesNewKeys ? " Keys deleted: " + deleted + "." : "");
+            produced,
+            present,
+            outdated,
+            declined > 0 ? " Skipped by your answer: " + declined + "." : "",
+            deletesNewKeys ? " Keys deleted: " + deleted + "." : "");
+  }
+
+  private void askAboutAbsentKeys(Approval approval) throws IOException {
+    long nowMs = System.currentTimeMillis();
+    file.forEach(record -> {
+      PartitionSurvey survey = surveyOf(record);
+      Key key = survey.key(record);
+      key.mayBeDeleted |=
+          record.line() == key.latestLine
+              && record.message().key() != null
+              && record.message().value() != null
+              && (undoneFile.isEmpty() || key.needsUndoing())
+              && survey.mayBeDeletedSince(record, nowMs);
+      if (key.mayBeDeleted && record.line() == key.latestLine && doubtfulKeys++ < KEYS_NAMED) {
+        out.accept(
+            "The key \"%s\" of %s has no record now."
+                .formatted(record.message().key(), record.partition()));
+      }
+    });
+    producesDoubtfulKeys =
+        doubtfulKeys == 0
+            || approval.isGiven(
+                "The log cannot show whether a producer has deleted %s since, because a tombstone would be gone by now. Should %s exist today? If only some should, remove the others' lines from the file first."
+                    .formatted(
+                        doubtfulKeys == 1
+                            ? "this key"
+                            : doubtfulKeys <= KEYS_NAMED
+                                ? "these keys"
+                                : "these and "
+                                    + Figures.count(doubtfulKeys - KEYS_NAMED, "more key"),
+                        doubtfulKeys == 1 ? "the key" : "they all"));
   }
 
   private void produce(Exported record, SequenceWriter writer) throws IOException {
     PartitionSurvey survey = surveyOf(record);
+    if (survey.key(record).mayBeDeleted && !producesDoubtfulKeys) {
+      declined++;
+      return;
+    }
     if (!(undoneFile.isEmpty()
         ? isMissing(record, survey)
         : isRestored(record, survey.key(record)))) {

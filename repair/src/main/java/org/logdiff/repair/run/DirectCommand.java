@@ -94,6 +94,21 @@ public abstract class DirectCommand {
     log.add("change", change);
   }
 
+  /** Any other answer ends the run. */
+  protected final boolean askYesOrNo(String question) throws IOException {
+    Operator operator = new Operator(console, log, true);
+    return switch (operator.ask(question, "Type yes or no:")) {
+      case "yes" -> true;
+      case "no" -> false;
+      default ->
+          throw new Stop(
+              "the answer was neither yes nor no."
+                  + (operator.isAttended()
+                      ? ""
+                      : " An unattended run takes it on standard input."));
+    };
+  }
+
   protected final void conclude(String result) {
     say(result);
     log.add("result", result);

@@ -31,6 +31,8 @@ public final class ListedLog implements Leaders {
   Map<String, String> settings = Map.of("cleanup.policy", "compact", "retention.ms", "1000");
   int leaderEpoch;
   boolean deletesNewKeys;
+  boolean saysYes;
+  int questions;
   Runnable beforeSend = () -> {};
   Runnable afterSend = () -> {};
   private final Path journal;
@@ -49,9 +51,15 @@ public final class ListedLog implements Leaders {
     try (SequenceWriter writer =
         new KeyWriter(this, journal, Duration.ZERO, Duration.ZERO, said::add, _ -> {})
             .sequences()) {
-      said.add(replay.run(this, writer, Duration.ZERO));
+      said.add(replay.run(this, writer, Duration.ZERO, this::answer));
     }
     return records.stream().skip(before).map(Stored::message).toList();
+  }
+
+  private boolean answer(String question) {
+    questions++;
+    said.add(question);
+    return saysYes;
   }
 
   static String text(Message message) {

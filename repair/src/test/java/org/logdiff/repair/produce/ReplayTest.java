@@ -49,6 +49,38 @@ class ReplayTest {
     assertEquals(0, log.records.get(3).message().headers().size());
   }
 
+  /** The file's records are of 1970, and the key a has offset 1. */
+  @ParameterizedTest
+  @CsvSource({
+    // the offset of the log's last record; delete.retention.ms; the answer; questions; produced
+    "3, 86400000, false, 1, 'b=2 c=3 c=null'",
+    "3, 86400000, true, 1, 'a=1 b=2 c=3 c=null'",
+    "3, 9000000000000, false, 0, 'a=1 b=2 c=3 c=null'",
+    "1, 86400000, false, 0, 'a=1 b=2 c=3 c=null'"
+  })
+  void aKeyWhoseTombstoneMayBeGoneIsProducedOnlyAfterAYes(
+      long lastOffset, String retentionMs, boolean saysYes, int questions, String produced)
+      throws Exception {
+    serve("0 b old", lastOffset + " other 1");
+    log.settings = Map.of("cleanup.policy", "compact", "delete.retention.ms", retentionMs);
+    log.saysYes = saysYes;
+
+    List<Message> written = log.produce(file("1 a 1", "1 b 2", "1 c 3", "2 c null"), null);
+
+    assertEquals(List.of(produced.split(" ")), written.stream().map(ListedLog::text).toList());
+    assertEquals(questions, log.questions, log.said.toString());
+  }
+
+  @Test
+  void theExportOfAnotherPartitionIsNoUndoneFile() throws Exception {
+    Path other = edited(file("0 b 2"), "\"partition\":0", "\"partition\":1");
+
+    Stop stop = assertThrows(Stop.class, () -> produce(file("0 a 1"), other));
+
+    assertTrue(stop.getMessage().contains("once for each"), stop.getMessage());
+    assertEquals(List.of(), log.records);
+  }
+
   @Test
   void aNewLeadersRecordIsNewerAlsoAtALowerOffset() throws Exception {
     serve("0 a old", "1 b kept");

@@ -32,12 +32,8 @@ public record SaveWords(Subject subject) {
 
   static final String DELETING = "--delete-new-keys";
 
-  /**
-   * Kafka has no conditional write, and logdiff-repair cannot see a tombstone that compaction has
-   * removed.
-   */
-  private static final String NO_OTHER_WRITERS =
-      " Pause the producers of these keys, and remove the lines of keys that were deleted since.";
+  /** Kafka has no conditional write. */
+  private static final String NO_OTHER_WRITERS = " Pause the producers of these keys.";
 
   static String putBackFromCopy(boolean mayBeInternal) {
     return "To get records back from a copy, use logdiff export, and then logdiff-repair produce."
