@@ -71,6 +71,20 @@ class TopicExportTest {
     Sample sample = Samples.named("lost-tombstone");
     String right = export(0, sample.broker("kafka3"), "-p", "foo-0");
     assertEquals(right, export(0, sample.broker("kafka2"), sample.broker("kafka3"), "-t", "foo"));
+    says(console.err(), "most likely correct, but no file proves that");
+  }
+
+  @Test
+  void aReplicaWhoseOnlyWitnessLacksItsBeginningIsNotVouchedFor() throws IOException {
+    Sample sample = Samples.named("lost-tombstone").copyTo(temporary);
+    for (String suffix : List.of("log", "index", "timeindex")) {
+      Files.delete(sample.broker("kafka1").resolve("foo-0/00000000000000000000." + suffix));
+    }
+    Path[] given = {sample.broker("kafka1"), sample.broker("kafka2")};
+
+    export(3, given[0], given[1], "-p", "foo-0");
+
+    says(console.err(), "whether this replica has deleted keys or aborted records");
   }
 
   @Test

@@ -15,6 +15,7 @@ import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Location;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -54,6 +55,42 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
             (isCompacted && isLossOfSome(finding))
                 || finding.detail().divergence().is(DivergenceFacts.Type.OTHER_PARTITIONS_LOG))
         .findFirst();
+  }
+
+  /** Only another replica shows a missed tombstone or marker, and none was examined whole. */
+  public Optional<NotExamined> lackOfWitness() {
+    List<String> others =
+        partition.replicas().stream()
+            .map(ReplicaSummary::name)
+            .filter(name -> !name.equals(replica.name()))
+            .toList();
+    boolean hasNoWitness =
+        !others.isEmpty()
+            && partition.notExamined().stream()
+                .filter(NotExamined::leavesVerdictOpen)
+                .map(NotExamined::replica)
+                .toList()
+                .containsAll(others);
+    return Optional.of(
+            new NotExamined(
+                null,
+                "whether this replica has deleted keys or aborted records",
+                "a part of "
+                    + Words.and(others)
+                    + " could not be examined. Compare the replicas with logdiff before you use the records",
+                true))
+        .filter(_ -> hasNoWitness);
+  }
+
+  /** The difference in spite of which this replica is called correct, if no file proves that. */
+  public Optional<String> differenceDecidedByInference() {
+    return difference()
+        .filter(_ -> isCorrect())
+        .filter(_ -> {
+          Assessment assessment = Assessment.of(PartitionFacts.of(partition));
+          return assessment.restsOnSilence(assessment.correct())
+              || assessment.isCorrectOnlyMostLikely();
+        });
   }
 
   /** Whether the replicas differ in their keys or markers, and this one is not called correct. */

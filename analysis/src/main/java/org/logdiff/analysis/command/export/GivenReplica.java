@@ -257,7 +257,12 @@ public final class GivenReplica implements Closeable {
 
   /** The comparison's notes on a directory that is set aside are about its successor. */
   public List<NotExamined> leftOpenByComparison() {
-    return compared.filter(any -> !isSetAside()).map(ComparedReplica::openNotes).orElse(List.of());
+    return compared.filter(any -> !isSetAside()).stream()
+        .flatMap(own ->
+            Stream.concat(
+                own.openNotes().stream(),
+                own.lackOfWitness().filter(_ -> mayBeCompacted()).stream()))
+        .toList();
   }
 
   /** Without a second replica, only the metadata log can show that this one may be wrong. */

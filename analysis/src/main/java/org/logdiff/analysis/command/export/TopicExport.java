@@ -134,6 +134,7 @@ public final class TopicExport {
                         + ". Compare the replicas with logdiff before you produce the records",
                     mayLackRecords));
       }
+      noteInference(best);
       noteRecordsElsewhere(best);
       best.notes().addAll(best.given().leftOpenByComparison());
       for (String why : unreadable) {
@@ -156,6 +157,19 @@ public final class TopicExport {
         other.given().close();
       }
     }
+  }
+
+  private static void noteInference(Opened best) {
+    best.given()
+        .compared()
+        .flatMap(ComparedReplica::differenceDecidedByInference)
+        .map(why ->
+            new NotExamined(
+                null,
+                "which replica has the right records",
+                "the exported replica is most likely correct, but no file proves that: " + why,
+                false))
+        .ifPresent(best.notes()::add);
   }
 
   /** The replica with most records may be behind, or no replica may have them all. */
