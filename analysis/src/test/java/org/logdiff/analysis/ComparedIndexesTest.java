@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,12 +33,20 @@ import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
+import org.logdiff.analysis.diagnosis.check.core.ComparedSegments;
+import org.logdiff.analysis.evidence.replica.LogDir;
+import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.ReplicaOpener;
+import org.logdiff.analysis.evidence.replica.ReplicaSource;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.Effort;
@@ -89,6 +98,47 @@ class ComparedIndexesTest {
       Files.write(index, intact);
     }
     assertNotEquals(0, faults);
+  }
+
+  /** A cleaner that replaces one record by another leaves a segment of the same size. */
+  @ParameterizedTest
+  @CsvSource({"log index timeindex, false", "index timeindex, true"})
+  void theIndexesOfASegmentThatHasReplacedTheOpenedOneAreNotJudged(String moved, boolean isFault)
+      throws IOException {
+    for (int step : List.of(1, 2)) {
+      try (UnifiedLog log = open("kafka" + step)) {
+        for (int i = 0; i < 200; i++) {
+          append(
+              log,
+              List.of(MemoryRecords.withRecords((long) i * step, Compression.NONE, 0, record(i))),
+              0);
+        }
+        log.roll();
+      }
+    }
+    Path directory = folder.resolve("kafka1/foo-0");
+    ReplicaSource source =
+        new ReplicaSource(
+            "kafka1",
+            LogDir.unknown(EvidenceView.shared(), directory),
+            directory,
+            new TopicPartition("foo", 0));
+    try (Replica replica =
+        ReplicaOpener.open(source, new ArrayList<>(), new ArrayList<>()).orElseThrow()) {
+      for (String suffix : moved.split(" ", -1)) {
+        String name = "00000000000000000000." + suffix;
+        Files.move(
+            folder.resolve("kafka2/foo-0").resolve(name),
+            directory.resolve(name),
+            StandardCopyOption.ATOMIC_MOVE);
+      }
+
+      List<Finding> findings =
+          new ComparedSegments(List.of(replica))
+              .findings("foo-0", null, true, List.of(), new ArrayList<>());
+
+      assertEquals(isFault, !findings.isEmpty(), findings.toString());
+    }
   }
 
   @Test

@@ -1,8 +1,10 @@
 package org.logdiff.analysis.diagnosis.check.core;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ import org.logdiff.analysis.evidence.witness.copy.CopyLimits;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.format.disk.DirectoryEntry;
+import org.logdiff.format.disk.ReadOnlyFile;
 
 /**
  * Runs {@link OffsetIndexCheck} and {@link TimeIndexCheck} on the batches that the first pass of a
@@ -27,6 +29,8 @@ import org.logdiff.format.disk.DirectoryEntry;
  * anything is read once more, as {@code check} reads it, and only that result counts.
  */
 public final class ComparedSegments {
+  private static final int COMPARED_BYTES = 64 << 10;
+
   private final List<OfReplica> replicas;
 
   public ComparedSegments(List<Replica> replicas) {
@@ -124,7 +128,7 @@ public final class ComparedSegments {
       notes.add(new NotExamined(part.name(), indexes, Unreadable.why(e), false));
       return;
     }
-    if (isReplaced(part, segment)) {
+    if (!found.listed().isEmpty() && isReplaced(part, segment)) {
       notes.add(
           new NotExamined(
               part.name(), indexes, "the broker replaced that segment while it was read", false));
@@ -141,11 +145,27 @@ public final class ComparedSegments {
     if (replica.slim().isPresent()) {
       return false;
     }
-    long before = segment.log().currentSizeBytes();
-    DirectoryEntry now = replica.view().describe(segment.log().path());
-    return now == null
-        || now.sizeBytes() < before
-        || now.sizeBytes() > segment.log().currentSizeBytes();
+    ReadOnlyFile opened = segment.log();
+    try (ReadOnlyFile now = replica.view().open(opened.path())) {
+      return now.sizeBytes() < opened.sizeBytes() || !beginsWith(now, opened);
+    } catch (NoSuchFileException e) {
+      return true;
+    }
+  }
+
+  /** The sizes do not decide, because a cleaned segment is often as large as the one before. */
+  private static boolean beginsWith(ReadOnlyFile file, ReadOnlyFile beginning) throws IOException {
+    byte[] own = new byte[COMPARED_BYTES];
+    byte[] other = new byte[COMPARED_BYTES];
+    for (long position = 0; position < beginning.sizeBytes(); position += COMPARED_BYTES) {
+      int length = (int) Math.min(COMPARED_BYTES, beginning.sizeBytes() - position);
+      file.readFully(own, 0, length, position);
+      beginning.readFully(other, 0, length, position);
+      if (!Arrays.equals(own, 0, length, other, 0, length)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Only the segments that the pass is in have their indexes in memory. */
