@@ -101,7 +101,8 @@ public final class BrokerLogsTrial {
     stage.lead(2);
     try (HarmJudge harm =
         new HarmJudge(stage, List.of(Stage.FOO_0), (any, key) -> truth.get(key))) {
-      Running script = tools.start("bash plan.sh --execute").untilOffer();
+      Running script = tools.start("bash plan.sh --execute");
+      answerUpToOffer(script, truth);
       harm.expectNoEvent();
       expectFromEachLeader(truth);
       script.type("yes");
@@ -110,6 +111,19 @@ public final class BrokerLogsTrial {
     }
     CleanerPasses.await(stage.bootstrapServers());
     expectFromEachLeader(truth);
+  }
+
+  /** Only broker 1 lacks the deleted key, so the plan asks before it removes that key. */
+  private void answerUpToOffer(Running script, Map<String, String> truth) throws IOException {
+    Path list =
+        Files.writeString(work.resolve("keys"), String.join("\n", truth.keySet()) + "\nEND\n");
+    while (script.until("Type ", Running.OFFER) instanceof String said) {
+      if (said.contains(Running.OFFER)) {
+        return;
+      }
+      script.type(said.contains("Type the path") ? "foo=" + list : "yes");
+    }
+    throw new IllegalStateException("the script has not come to its offer to write the keys");
   }
 
   private void expectFromEachLeader(Map<String, String> truth) throws Exception {
