@@ -186,7 +186,7 @@ class AssumptionsTest {
   }
 
   /**
-   * Broker 2 has the files of a replica that missed a tombstone, and the history of one that did
+   * Broker 2 has the files of a replica that lacks a tombstone, and the history of one that did
    * not.
    */
   @ParameterizedTest

@@ -10,7 +10,7 @@ import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.PartitionReport;
 
-/** Broker 3 has missed a tombstone, and the files of broker 2 end before those of broker 1. */
+/** Broker 3 has lacks a tombstone, and the files of broker 2 end before those of broker 1. */
 class EarlierCopyTest {
   private static final String LOSS = "k=1 | away 3 | k=- a=1 | clean 1 2 | back 3 | b=1 | ";
 

@@ -20,13 +20,7 @@ record ExpectedFailure(long seed, String kind, Set<Knowledge> knowledges) {
                   Knowledge.NO_METADATA,
                   Knowledge.SUGGESTIONS,
                   Knowledge.LOGS_WITH_HOLES,
-                  Knowledge.SERVER_LOGS)),
-          new ExpectedFailure(
-              -294, "NO_SUCH_OUTAGE: lost-tombstone", EnumSet.of(Knowledge.LOGS_IN_UNKNOWN_WORDS)),
-          new ExpectedFailure(
-              1022, "NO_SUCH_OUTAGE: lost-tombstone", EnumSet.of(Knowledge.LOGS_WITH_HOLES)),
-          new ExpectedFailure(
-              2411, "NO_SUCH_OUTAGE: lost-tombstone", EnumSet.of(Knowledge.LOGS_WITH_HOLES)));
+                  Knowledge.SERVER_LOGS)));
 
   /** Takes this failure out of a tally. Returns whether the tally had it. */
   boolean removeFrom(Knowledge knowledge, Tally tally) {

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.CopyDoubts;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.evidence.config.GivenConfig;
@@ -103,7 +104,7 @@ final class RunningCopyCampaign {
             .forEach(each -> violations.add(name + each));
         report.findings().stream()
             .filter(each -> each.severity() == Severity.ERROR && KindMeaning.asksWhoIsCorrect(each))
-            .filter(each -> !namesCopy(each) && !each.assumptions().contains(CopyDoubts.ONE_PASS))
+            .filter(each -> !namesCopy(each) && !isOnlyLikelyByCopy(each))
             .forEach(each -> violations.add(name + UNSTATED + each.summary()));
         List<String> open =
             report.notExamined().stream()
@@ -174,6 +175,12 @@ final class RunningCopyCampaign {
     } catch (InvalidConfigException e) {
       throw new AssertionError(e);
     }
+  }
+
+  private static boolean isOnlyLikelyByCopy(Finding finding) {
+    return finding.assumptions().contains(CopyDoubts.ONE_PASS)
+        && (FindingCertainty.isOnlyMostLikely(finding)
+            || FindingCertainty.of(finding) != FindingCertainty.PROVEN);
   }
 
   private static boolean namesCopy(Finding finding) {

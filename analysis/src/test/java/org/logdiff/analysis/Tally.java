@@ -37,7 +37,11 @@ final class Tally {
           partition.findings().stream().mapToInt(each -> OutageCheck.outages(each).size()).sum();
       new OutageCheck(life.witnessed(), life.clocksAheadMs(knowledge))
           .flaws(partition)
-          .forEach(kind -> add(failures, kind, seed));
+          .forEach(kind ->
+              add(
+                  kind.startsWith(OutageCheck.Flaw.NO_REPLICA_THEN.name()) ? inexact : failures,
+                  kind,
+                  seed));
       for (String kind : new ClaimCheck(life.witnessed()).flaws(partition)) {
         add(kind.startsWith(ClaimCheck.Flaw.WRONG_OFFSET.name()) ? failures : inexact, kind, seed);
       }

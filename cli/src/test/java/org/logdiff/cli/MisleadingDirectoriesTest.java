@@ -111,7 +111,7 @@ class MisleadingDirectoriesTest {
     Finding finding =
         Comparison.run(request.build(), Progress.NONE).partitions().get(0).findings().get(0);
     assertEquals("broker 2", finding.replica());
-    assertTrue(finding.summary().startsWith("broker 2 missed"), finding::summary);
+    assertTrue(finding.summary().startsWith("broker 2 lacks"), finding::summary);
   }
 
   @Test

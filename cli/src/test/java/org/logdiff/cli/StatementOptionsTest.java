@@ -92,7 +92,7 @@ class StatementOptionsTest {
     String first = sample.broker("kafka1").toString();
     String second = sample.broker("kafka2").toString();
     String decided = run(1, List.of(first, second, sample.broker("kafka3").toString())).out();
-    assertTrue(decided.contains("Correct: broker 1 and broker 3"), decided);
+    assertTrue(decided.contains("Correct: most likely broker 1 and broker 3"), decided);
     String open = run(1, List.of(first, second)).out();
     assertTrue(open.contains("state-change.log"), open);
     assertFalse(open.contains("__cluster_metadata"), open);

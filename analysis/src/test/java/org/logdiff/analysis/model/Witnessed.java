@@ -107,6 +107,22 @@ public record Witnessed(
             copying -> away.fromMs() <= copying.fromMs() && copying.fromMs() <= untilMs(away));
   }
 
+  /** Whether the ISR lacked a node from one time to another, be it a replica then or not. */
+  public boolean wasOutsideIsr(int nodeId, long fromMs, long untilMs) {
+    boolean isInAtFirst = false;
+    for (ControllerNote note : controllerNotes) {
+      if (note instanceof ControllerNote.PartitionState state && state.atMs() < untilMs) {
+        boolean isIn = state.leader() >= 0 && state.isr().contains(nodeId);
+        if (state.atMs() <= fromMs) {
+          isInAtFirst = isIn;
+        } else if (isIn) {
+          return false;
+        }
+      }
+    }
+    return !isInAtFirst;
+  }
+
   /** Of any length. */
   public List<Away> absences() {
     List<Away> absences = new ArrayList<>();

@@ -177,6 +177,34 @@ public final class Assessment {
   }
 
   /**
+   * Whether the {@link #correct} replicas are cleared only because no file shows an outage, an
+   * election or a torn copy, although each can leave no trace.
+   */
+  public boolean isCorrectOnlyMostLikely() {
+    return !correct().isEmpty()
+        && findings().stream()
+            .filter(KindMeaning::asksWhoIsCorrect)
+            .anyMatch(each -> each.detail().assumesNoUnrecordedEvent());
+  }
+
+  /** The names of the wrong and the correct replicas whose state rests on that assumption. */
+  public List<String> onlyMostLikely() {
+    return Stream.concat(
+            names(ReplicaState.WRONG).stream().filter(this::isWrongOnlyMostLikely),
+            correctNames().stream().filter(_ -> isCorrectOnlyMostLikely()))
+        .toList();
+  }
+
+  private boolean isWrongOnlyMostLikely(String replica) {
+    List<Finding> own =
+        findings().stream()
+            .filter(each -> replica.equals(each.replica()) && KindMeaning.asksWhoIsCorrect(each))
+            .filter(each -> FindingCertainty.of(each) == FindingCertainty.PROVEN)
+            .toList();
+    return !own.isEmpty() && own.stream().allMatch(FindingCertainty::isOnlyMostLikely);
+  }
+
+  /**
    * The replicas that others may be rebuilt from without a question. These are the correct ones,
    * unless a key would change on one replica's silence.
    */

@@ -162,8 +162,9 @@ public final class CopyDoubts {
   }
 
   private static Finding withOnePass(Finding finding) {
-    return finding.inferredFrom(
-        Stream.concat(Stream.of(ONE_PASS), finding.assumptions().stream()).toList());
+    return finding
+        .withDetail(finding.detail().assuming(FindingDetail.Assumption.ONE_PASS_DURING_COPY))
+        .inferredFrom(Stream.concat(Stream.of(ONE_PASS), finding.assumptions().stream()).toList());
   }
 
   /** How much it takes to suppose that a copy is torn. */

@@ -2,6 +2,7 @@ package org.logdiff.analysis.diagnosis.assess;
 
 import java.util.Comparator;
 import java.util.List;
+import org.logdiff.analysis.report.Confidence;
 import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
@@ -39,6 +40,16 @@ public enum FindingCertainty {
         .orElse(PROVEN);
   }
 
+  /**
+   * Whether a loss is inferred, and an outage, an election or a torn copy that no file shows would
+   * explain the same files without it.
+   */
+  public static boolean isOnlyMostLikely(Finding finding) {
+    return finding.confidence() == Confidence.INFERRED
+        && finding.detail().assumesNoUnrecordedEvent()
+        && of(finding) == PROVEN;
+  }
+
   /** A finding's summary with its certainty, which is known only after the summary is written. */
   public static String summaryOf(Finding finding) {
     if (finding.isDoubted(CopyDoubt.Reason.CHANGED_DURING_COPY)) {
@@ -48,6 +59,8 @@ public enum FindingCertainty {
     }
     return of(finding) == PROBABLE && ReplicaStates.isOnlyProbable(finding)
         ? "probably, " + finding.summary()
-        : finding.summary();
+        : isOnlyMostLikely(finding) && MissedKinds.choice(finding).isEmpty()
+            ? "most likely, " + finding.summary()
+            : finding.summary();
   }
 }

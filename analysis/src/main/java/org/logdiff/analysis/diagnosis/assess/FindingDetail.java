@@ -82,7 +82,11 @@ public record FindingDetail(
     /** A marker that all replicas lost is ruled out only by the clocks of different hosts. */
     CLOCKS_AGREE,
     /** It is ruled out only if a crash has lost no more than the latest writes. */
-    CRASH_LOSES_LITTLE
+    CRASH_LOSES_LITTLE,
+    /** The transaction has left no trace, and its producer is one that still has a later marker. */
+    PRODUCER_HAS_LATER_MARKER,
+    /** No log cleaner made several passes while the logs were copied. */
+    ONE_PASS_DURING_COPY
   }
 
   /** Whether a log ends below its stored high watermark, and no fetch is sure to make up for it. */
@@ -171,6 +175,15 @@ public record FindingDetail(
 
   public boolean assumes(Assumption assumption) {
     return assumed.contains(assumption);
+  }
+
+  /**
+   * Whether a cause is left out only because no file shows an outage, an election or a torn copy.
+   */
+  boolean assumesNoUnrecordedEvent() {
+    return assumes(Assumption.NO_OUTAGE_OF_OTHERS)
+        || assumes(Assumption.NO_MARKER_LOST_ON_ALL)
+        || assumes(Assumption.ONE_PASS_DURING_COPY);
   }
 
   /**

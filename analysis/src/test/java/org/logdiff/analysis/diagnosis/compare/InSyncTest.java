@@ -35,7 +35,7 @@ class InSyncTest {
   @Test
   void anEndIsNotLostOnAReplicaThatWasInSync() {
     long writtenMs = LOST_TOMBSTONE.replica(2).batches().get(0).header().maxTimestampMs();
-    String tombstone = "missed a tombstone, and still has the deleted value (offset 0)";
+    String tombstone = "lacks a tombstone, and still has the deleted value (offset 0)";
     assertEquals("kafka2 " + tombstone, foundIfAwayFrom(writtenMs, writtenMs + 50 * MINUTE_MS));
     assertEquals(
         "kafka2 missed a tombstone or transaction marker; most likely kafka2 " + tombstone,

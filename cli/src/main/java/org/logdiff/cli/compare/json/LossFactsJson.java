@@ -20,6 +20,7 @@ import org.logdiff.cli.output.text.PlacedFinding;
 record LossFactsJson(
     String type,
     boolean typeInDoubt,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean producerInDoubt,
     long count,
     Integer brokerId,
     String certainty,
@@ -71,7 +72,8 @@ record LossFactsJson(
     LossDetail.Keys lost = loss.keys();
     return new LossFactsJson(
         loss.kind() == Lack.ANY_MARKER ? "marker" : Names.of(loss.kind()),
-        loss.isKindInDoubt(),
+        loss.isKindInDoubt() || loss.mayBeLostSegment(),
+        loss.isProducerInDoubt(),
         loss.count(),
         loss.brokerId().orElse(null),
         Names.of(loss.certainty()),

@@ -53,6 +53,7 @@ record LossJson(
     @BrokerName List<String> wrong,
     @BrokerName List<String> probablyWrong,
     @BrokerName List<String> correct,
+    @BrokerName List<String> onlyMostLikely,
     String confidence,
     String certainty,
     @JsonInclude(JsonInclude.Include.NON_NULL) MarkerJson marker,
@@ -173,6 +174,7 @@ record LossJson(
         assessment.names(ReplicaState.WRONG),
         assessment.names(ReplicaState.PROBABLY_WRONG),
         assessment.correctNames(),
+        assessment.onlyMostLikely(),
         Names.of(
             findings.stream()
                 .map(Finding::confidence)

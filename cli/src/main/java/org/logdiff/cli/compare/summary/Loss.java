@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Lack;
@@ -121,6 +122,16 @@ public record Loss(List<PlacedFinding> findings) {
   /** Whether the files fit another kind too. The other facts hold for {@link #kind}. */
   public boolean isKindInDoubt() {
     return all().anyMatch(finding -> MissedKinds.choice(finding).isPresent());
+  }
+
+  /** Whether the files also fit a marker of a producer that is not named. */
+  public boolean isProducerInDoubt() {
+    return all().anyMatch(each -> each.detail().assumes(Assumption.PRODUCER_HAS_LATER_MARKER));
+  }
+
+  /** Whether the replica may have lost a segment, and missed nothing. */
+  public boolean mayBeLostSegment() {
+    return all().anyMatch(MissedKinds::isMissedOrLostWithSegment);
   }
 
   /** How many tombstones or markers are missing. */

@@ -57,7 +57,12 @@ public final class LossWords {
 
   /** As in {@code the ABORT marker of transaction "payments", at offset 6}. */
   String missing() {
-    return (loss.isKindInDoubt() && !isProbable() ? "most likely " : "")
+    boolean isInferred =
+        loss.isKindInDoubt()
+            || loss.mayBeLostSegment()
+            || loss.isProducerInDoubt()
+            || loss.all().anyMatch(FindingCertainty::isOnlyMostLikely);
+    return (isInferred && !isProbable() ? "most likely " : "")
         + kind()
         + owner()
         + place()

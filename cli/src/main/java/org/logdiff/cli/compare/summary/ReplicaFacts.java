@@ -26,7 +26,8 @@ final class ReplicaFacts {
               .toList();
       named.addAll(names);
       if (!names.isEmpty()) {
-        facts.add(new Fact(label(state), Words.and(names)));
+        boolean isInDoubt = assessment.onlyMostLikely().containsAll(names);
+        facts.add(new Fact(label(state), (isInDoubt ? "most likely " : "") + Words.and(names)));
       }
     }
     if (assessment.correct().isEmpty()) {

@@ -267,10 +267,16 @@ public final class ComparisonWords {
       answer.detail(
           "The comparison of "
               + Shown.partition(history.partition())
-              + " shows that "
+              + (partition.onlyMostLikely().stream().anyMatch(wrong::contains)
+                  ? " suggests that "
+                  : " shows that ")
               + are(wrong)
               + " wrong"
-              + (correct.isEmpty() ? "" : ", and " + are(correct) + " correct")
+              + (correct.isEmpty()
+                  ? ""
+                  : (partition.isCorrectOnlyMostLikely() ? ", and most likely " : ", and ")
+                      + are(correct)
+                      + " correct")
               + ".");
     }
     // Other advice may rest on a record that the wrong replica alone takes for committed.

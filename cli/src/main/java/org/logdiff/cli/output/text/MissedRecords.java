@@ -35,6 +35,8 @@ import org.logdiff.cli.output.text.Summary.Paragraph;
 
 /** The tombstones and transaction markers that one broker missed, or is about to miss. */
 final class MissedRecords implements CauseParagraph {
+  private static final String MOST_LIKELY = "Most likely, ";
+
   private static final String ANY_MARKER_NAME = "transaction marker";
 
   private static final int SYMPTOMS_SHOWN = 3;
@@ -285,11 +287,24 @@ final class MissedRecords implements CauseParagraph {
     return new Paragraph(
         Style.PLAIN,
         joined(
-            broker + (isOnlyProbable ? " is probably wrong" : " is wrong") + where + ".",
-            whoIsCorrect(),
+            verdict(
+                broker + (isOnlyProbable ? " is probably wrong" : " is wrong") + where,
+                isOnlyMostLikely()),
             past(room),
             leadership(isFirst).filter(any -> !room.isTight()).orElse("")),
         points);
+  }
+
+  private boolean isOnlyMostLikely() {
+    return assessments().stream().anyMatch(each -> each.onlyMostLikely().contains(broker));
+  }
+
+  /** Who is wrong and who is correct, with one "most likely" if both rest on an assumption. */
+  private String verdict(String wrong, boolean isAssumed) {
+    String correct = whoIsCorrect();
+    return isAssumed && correct.startsWith(MOST_LIKELY)
+        ? MOST_LIKELY + wrong + ", and " + correct.substring(MOST_LIKELY.length())
+        : joined((isAssumed ? MOST_LIKELY : "") + wrong + ".", correct);
   }
 
   /** Whether one paragraph can call this broker and another one wrong. */
@@ -299,6 +314,7 @@ final class MissedRecords implements CauseParagraph {
         && !mayBeReopened()
         && !other.mayBeReopened()
         && other.isOnlyProbable == isOnlyProbable
+        && other.isOnlyMostLikely() == isOnlyMostLikely()
         && partitions.size() == 1
         && other.partitions.equals(partitions);
   }
@@ -312,12 +328,12 @@ final class MissedRecords implements CauseParagraph {
     }
     return new Paragraph(
         joined(
-            Phrases.brokers(alike.stream().map(each -> each.broker).toList())
-                + (first.isOnlyProbable ? " are probably" : " are")
-                + (alike.size() == 2 ? " both wrong" : " all wrong")
-                + (namesPartitions ? " in " + first.partitions.get(0) : "")
-                + ".",
-            first.whoIsCorrect(),
+            first.verdict(
+                Phrases.brokers(alike.stream().map(each -> each.broker).toList())
+                    + (first.isOnlyProbable ? " are probably" : " are")
+                    + (alike.size() == 2 ? " both wrong" : " all wrong")
+                    + (namesPartitions ? " in " + first.partitions.get(0) : ""),
+                first.isOnlyMostLikely()),
             joined(alike.stream().map(each -> each.past(room)).distinct().toArray(String[]::new)),
             joined(
                 alike.stream()
@@ -645,15 +661,19 @@ final class MissedRecords implements CauseParagraph {
         everywhere.retainAll(each.correct().stream().map(AssessedReplica::name).toList());
       }
     }
+    boolean isInDoubt = assessments.stream().anyMatch(Assessment::isCorrectOnlyMostLikely);
+    String doubt = isInDoubt ? MOST_LIKELY : "";
+    String every = isInDoubt ? doubt + "each" : "Each";
     if (without.isEmpty()) {
       return isEachAlike
-          ? Words.and(correct)
+          ? doubt
+              + Words.and(correct)
               + are(correct)
               + " correct"
               + (partitions.size() > 1 ? " in these partitions." : ".")
           : everywhere.isEmpty()
-              ? "Each partition has a correct replica."
-              : Words.and(everywhere) + are(everywhere) + " correct in all of them.";
+              ? every + " partition has a correct replica."
+              : doubt + Words.and(everywhere) + are(everywhere) + " correct in all of them.";
     }
     boolean isOneLeft = assessments.size() - without.size() == 1;
     String others = isOneLeft ? "the other partition" : "the other partitions";
@@ -661,8 +681,13 @@ final class MissedRecords implements CauseParagraph {
         + Phrases.partitions(without)
         + ". "
         + (everywhere.isEmpty()
-            ? "Each of " + others + " has a correct replica."
-            : "In " + others + ", " + Words.and(everywhere) + are(everywhere) + " correct.");
+            ? every + " of " + others + " has a correct replica."
+            : (isInDoubt ? doubt + "in " : "In ")
+                + others
+                + ", "
+                + Words.and(everywhere)
+                + are(everywhere)
+                + " correct.");
   }
 
   private static String are(List<String> names) {

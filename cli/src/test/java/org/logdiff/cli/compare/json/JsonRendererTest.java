@@ -62,7 +62,7 @@ class JsonRendererTest {
     JsonNode partition = root.get("partitions").get(0);
     assertFields(
         partition,
-        "partition topicId verdict compared coverage replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy premises notExamined clusterId topic partitionNumber wrong probablyWrong right sinceMs since now groups impacts differingKeys placement consequence losses");
+        "partition topicId verdict compared coverage replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy premises notExamined clusterId topic partitionNumber wrong probablyWrong right onlyMostLikely sinceMs since now groups impacts differingKeys placement consequence losses");
     assertEquals("foo-0", partition.get("partition").textValue());
     assertEquals("Lk3ZpXHxTqSyBv0pTqTz5A", partition.get("topicId").textValue());
     assertEquals("inconsistent", partition.get("verdict").textValue());

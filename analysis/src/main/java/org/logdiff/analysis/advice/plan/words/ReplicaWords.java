@@ -35,7 +35,8 @@ public record ReplicaWords(Assessment assessment) {
             assessment.replicas().stream()
                 .filter(replica -> !replica.is(ReplicaState.DIVERGED_TAIL))
                 .toList());
-    return Words.and(assessment.correctNames())
+    return (assessment.isCorrectOnlyMostLikely() ? "Most likely, " : "")
+        + Words.and(assessment.correctNames())
         + (isOne ? " is" : " are")
         + " correct"
         + (end >= 0 && end < logEndOffset

@@ -193,14 +193,17 @@ public final class AbsencesOfLoss {
       List<ClusterWord.Absence> named,
       UnaryOperator<List<ClusterWord.Absence>> longEnough) {
     List<OffsetRange> offsets = possibleOffsets(finding);
+    List<ClusterWord.Absence> all =
+        context.cluster().absences(context.replicas().get(r).nodeId().orElseThrow());
+    boolean isBelowEnd =
+        finding.candidateOffsets().stream()
+            .anyMatch(range -> range.first() < context.replicas().get(r).logEndOffset());
     if (KindMeaning.of(finding).isOfReplicaBehind()) {
-      List<ClusterWord.Absence> all =
-          context.cluster().absences(context.replicas().get(r).nodeId().orElseThrow());
-      return finding.candidateOffsets().stream()
-              .anyMatch(range -> range.first() < context.ranges().get(r).end())
-          && (mayBeUnseen(r, offsets) || longEnough.apply(all).size() > 1);
+      return isBelowEnd && (mayBeUnseen(r, offsets) || longEnough.apply(all).size() > 1);
     }
-    return mayBeUnseen(r, offsets)
+    // A replica that is still out of the ISR has probably fetched those offsets before it left.
+    return (isBelowEnd && all.size() > 1 && named.stream().noneMatch(ClusterWord.Absence::isOver))
+        || mayBeUnseen(r, offsets)
         || mayBeCopiedUnseen(finding, r, offsets)
         || named.stream().anyMatch(ClusterWord.Absence::isBackLater)
         || Stream.concat(

@@ -178,7 +178,7 @@ public final class KeyFindings {
                 + witness.name()
                 + (isLatent
                     ? " has already removed; " + replica.name() + " has not received it yet"
-                    : " has removed since and " + replica.name() + " never received"),
+                    : " has removed since and " + replica.name() + " lacks"),
             isLatent ? "law V, 5.1 e" : "law V, 5.1 d"));
     steps.addAll(place.steps());
     List<String> assumptions = new ArrayList<>(CLEANER_ASSUMPTIONS);
@@ -200,6 +200,7 @@ public final class KeyFindings {
     place.candidates().stream()
         .limit(4)
         .forEach(c -> picture.range(c, 0, "possible offset of lost tombstone", true));
+    // The replica may have fetched the tombstone, and removed it after a missed COMMIT marker.
     return about(
             kind,
             key,
@@ -211,7 +212,7 @@ public final class KeyFindings {
                     + replica.name()
                     + " fetched it; the replica will diverge as soon as it returns"
                 : replica.name()
-                    + " missed a tombstone, and still has the deleted value (offset "
+                    + " lacks a tombstone, and still has the deleted value (offset "
                     + judgement.offset()
                     + ")")
         .confidence(Confidence.INFERRED)

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail;
+import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -81,13 +83,22 @@ public final class MisledCleanerFindings {
     places.ranges().stream()
         .limit(PLACES_DRAWN)
         .forEach(place -> picture.range(place, 0, "possible offset of lost ABORT", true));
+    FindingDetail detail =
+        LostTransactions.withoutRecords(
+            LossDetail.among(places)
+                .with(
+                    new LossDetail.RemovedValues(
+                        lost.keySet().stream().sorted().toList(),
+                        lost.size() >= ValueFindings.Case.keysOf(cases))),
+            lost.values(),
+            ValueFindings.Case.keysOf(cases));
     return new FindingBuilder(
             FindingKind.LOST_ABORT_MARKER,
             context.fingerprint(FindingKind.LOST_ABORT_MARKER, replica, first.offset()),
             replica.name(),
             replica.name()
                 + " missed an ABORT marker"
-                + ofProducers(producers)
+                + ofProducers(producers, abort.isRecordGone() ? ", most likely" : "")
                 + ", and its cleaner has since removed committed records in favour of aborted ones")
         .aliases(context.aliases(FindingKind.LOST_ABORT_MARKER, replica, first.offset()))
         .confidence(Confidence.INFERRED)
@@ -99,14 +110,7 @@ public final class MisledCleanerFindings {
         .exhibits(exhibits.toList())
         .event(LifeEvent.MISLED_CLEANER)
         .detail(
-            LostTransactions.withoutRecords(
-                LossDetail.among(places)
-                    .with(
-                        new LossDetail.RemovedValues(
-                            lost.keySet().stream().sorted().toList(),
-                            lost.size() >= ValueFindings.Case.keysOf(cases))),
-                lost.values(),
-                ValueFindings.Case.keysOf(cases)))
+            abort.isRecordGone() ? detail.assuming(Assumption.PRODUCER_HAS_LATER_MARKER) : detail)
         .records(lost.keySet().stream().map(at -> new OffsetRange(at, at)).toList())
         .picture(picture.toPicture())
         .build();
@@ -121,10 +125,10 @@ public final class MisledCleanerFindings {
     return assumptions;
   }
 
-  private static String ofProducers(List<Long> producers) {
+  private static String ofProducers(List<Long> producers, String doubt) {
     return producers.isEmpty() || producers.size() > PRODUCERS_LISTED
         ? ""
-        : " of producer " + Words.or(producers.stream().map(String::valueOf).toList());
+        : doubt + " of producer " + Words.or(producers.stream().map(String::valueOf).toList());
   }
 
   private List<Step> steps(ValueFindings.Case first, String loser, List<Long> producers, int keys) {
@@ -145,7 +149,7 @@ public final class MisledCleanerFindings {
             Confidence.INFERRED,
             loser
                 + " was out of the ISR and missed an ABORT"
-                + ofProducers(producers)
+                + ofProducers(producers, "")
                 + "; a later COMMIT ended the transaction there instead, and its own cleaner let"
                 + " aborted records supersede "
                 + (keys == 1 ? "the value" : "the values of " + keys + " keys"),
