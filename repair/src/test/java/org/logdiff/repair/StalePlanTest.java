@@ -138,7 +138,10 @@ class StalePlanTest {
 
     run("second", "").ends(0, isShort, "is to be added again?");
     execute("second", "").ends(1, isShort, "not added").never("Step 1");
-    execute("second", "yes\n").ends(0, isShort, "is carried out").never("to approve");
+    execute("second", "yes\n")
+        .ends(0, isShort, "take that run's file", "is carried out")
+        .never("to approve")
+        .never("differed on no key");
 
     assertEquals(1, rebuilds());
     assertEquals(before, incident.cluster.state());

@@ -34,6 +34,7 @@ final class PartitionSurvey {
     long latestLine;
     long latestOffset = -1;
 
+    boolean isInUndoneFile;
     boolean isDeletedByUndone;
     boolean isNamed;
     boolean mayBeDeleted;
@@ -82,7 +83,13 @@ final class PartitionSurvey {
 
   void addUndone(Exported record) {
     undone.add(Exported.hash(Exported.nameOf(record.message(), record.offset())));
-    key(record).isDeletedByUndone = record.message().value() == null;
+    Key key = key(record);
+    key.isInUndoneFile = true;
+    key.isDeletedByUndone = record.message().value() == null;
+  }
+
+  boolean hasKeyInBothFiles() {
+    return keys.values().stream().anyMatch(key -> key.latestLine > 0 && key.isInUndoneFile);
   }
 
   Key key(Exported record) {

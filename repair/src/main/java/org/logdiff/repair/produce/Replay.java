@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -53,17 +51,11 @@ public final class Replay {
     this.out = out;
     file.forEach(record -> surveyOf(record).add(record));
     if (undoneFile.isPresent()) {
-      Set<TopicPartition> own = Set.copyOf(partitions());
-      Set<TopicPartition> ofUndone = new HashSet<>();
-      undoneFile
-          .get()
-          .forEach(record -> {
-            surveyOf(record).addUndone(record);
-            ofUndone.add(record.partition());
-          });
-      if (!own.isEmpty() && !ofUndone.isEmpty() && Collections.disjoint(own, ofUndone)) {
+      boolean hasRecords = !surveys.isEmpty();
+      undoneFile.get().forEach(record -> surveyOf(record).addUndone(record));
+      if (hasRecords && surveys.values().stream().noneMatch(PartitionSurvey::hasKeyInBothFiles)) {
         throw new Stop(
-            "the two files are of different partitions, so the second cannot be an UNDONE_FILE. "
+            "the two files have no key in common, so the second cannot be an UNDONE_FILE. "
                 + ONE_AT_A_TIME);
       }
     }
@@ -214,10 +206,12 @@ public final class Replay {
     if (record.line() == key.latestLine && key.line == 0) {
       name(
           record,
-          key.inLog == null
-              ? "is skipped, because it has been deleted since"
-              : "is skipped, because it has another record at offset %s, which may be newer"
-                  .formatted(key.inLog.offset()));
+          undoneFile.isPresent() && !key.isInUndoneFile
+              ? "is skipped, because the second file does not have it"
+              : key.inLog == null
+                  ? "is skipped, because it has been deleted since"
+                  : "is skipped, because it has another record at offset %s, which may be newer"
+                      .formatted(key.inLog.offset()));
     }
   }
 

@@ -108,7 +108,7 @@ final class Pause {
         && (isPausedElsewhere || !run.state().hasChangesIn(run.picture.topics().keySet()))) {
       noticeOtherRun();
       run.operator.say(
-          "  No script has noted that pause in %s. If an earlier round ran on another host, give a copy of its state directory as STATE_DIR, or the preferred leaders that it moved stay moved."
+          "  No script has noted that pause in %s. If an earlier round ran on another host, give a copy of its state directory as STATE_DIR, or the preferred leaders that it moved can stay moved."
               .formatted(run.variables.stateDirectory(run.cluster().id())));
     }
   }

@@ -71,9 +71,10 @@ class ReplayTest {
     assertEquals(questions, log.questions, log.said.toString());
   }
 
-  @Test
-  void theExportOfAnotherPartitionIsNoUndoneFile() throws Exception {
-    Path other = edited(file("0 b 2"), "\"partition\":0", "\"partition\":1");
+  @ParameterizedTest
+  @CsvSource({"a, 1", "b, 0"})
+  void anExportOfOtherKeysIsNoUndoneFile(String key, int partition) throws Exception {
+    Path other = edited(file("0 " + key + " 2"), "\"partition\":0", "\"partition\":" + partition);
 
     Stop stop = assertThrows(Stop.class, () -> produce(file("0 a 1"), other));
 
