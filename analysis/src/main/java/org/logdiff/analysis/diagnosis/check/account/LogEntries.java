@@ -48,13 +48,28 @@ final class LogEntries {
     others = witnesses.others();
     orphanedIndexes = listing.map(SegmentOpener::orphanedBaseOffsets).orElse(List.of());
     bounds = LogBounds.of(witnesses, orphanedIndexes);
+    boolean hasGrown = hasRolledSinceOpening();
     for (SegmentFiles files : listing.map(PartitionDirectory::leftoverSegments).orElse(List.of())) {
       if (files.leftover().orElseThrow() == LeftoverSuffix.DELETED) {
         StoredSegment.of(replica.view(), files)
             .filter(segment -> segment.endOffset() > segment.baseOffset())
+            .filter(segment -> !hasGrown || segment.endOffset() <= replica.logEndOffset())
             .ifPresent(deleted::add);
       }
     }
+  }
+
+  /**
+   * Whether a running broker has rolled the log since it was opened. The segments that its cleaner
+   * has replaced meanwhile then lie beyond the end that was read, and show no truncation.
+   */
+  private boolean hasRolledSinceOpening() {
+    long lastBaseOffset =
+        replica.segments().isEmpty() ? Long.MAX_VALUE : replica.segments().getLast().baseOffset();
+    return listing.stream()
+        .flatMap(each -> each.segments().stream())
+        .anyMatch(files ->
+            files.baseOffset() > lastBaseOffset && files.baseOffset() >= replica.logEndOffset());
   }
 
   /**

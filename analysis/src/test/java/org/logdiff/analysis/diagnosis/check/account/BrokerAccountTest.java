@@ -1,6 +1,8 @@
 package org.logdiff.analysis.diagnosis.check.account;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,6 +160,29 @@ class BrokerAccountTest {
     assertEquals(List.of("0-5 DELETED_SEGMENTS DELETION_UNEXPLAINED"), notServed());
     expire(6, 16, 26);
     assertEquals(List.of("0-35 DELETED_SEGMENTS DELETION_UNEXPLAINED"), notServed());
+  }
+
+  @Test
+  void aSegmentThatARunningBrokerHasWrittenAndCleanedSinceShowsNoTruncation() throws IOException {
+    Path later = Files.createDirectory(folder.resolve("later"));
+    Path log = Files.move(directory.resolve(name(36) + ".log"), later.resolve("log"));
+    remove(36);
+    ReplicaSource source =
+        new ReplicaSource("", LogDir.unknown(EvidenceView.shared(), directory), directory, FOO);
+    try (Replica replica =
+        ReplicaOpener.openLean(source, new ArrayList<>(), new ArrayList<>()).orElseThrow()) {
+      Files.move(log, directory.resolve(name(36) + ".log.deleted"));
+      assertTrue(isTruncated(replica));
+
+      Files.createFile(directory.resolve(name(40) + ".log"));
+
+      assertFalse(isTruncated(replica));
+    }
+  }
+
+  private boolean isTruncated(Replica replica) throws IOException {
+    return account().of(FOO, replica, List.of()).entries().stream()
+        .anyMatch(entry -> entry.reason() == Reason.TRUNCATED);
   }
 
   @Test
