@@ -41,7 +41,8 @@ class ExactClaimsTest {
             """);
 
     assertTrue(
-        finding.summary().contains("ABORT marker of producer 1001 or 1002,"), finding::summary);
+        finding.summary().contains("ABORT marker, most likely of producer 1001 or 1002,"),
+        finding::summary);
     assertNull(finding.producerId());
     assertTrue(finding.candidateOffsets().stream().anyMatch(place -> place.contains(3)));
   }

@@ -414,7 +414,8 @@ class WrittenHistoriesTest {
         filler=v5 | roll 3 | pass 3 | wait 1000 | fullpass 3 | back 2 from 3 | p2: commit
         p3: abort | roll 2 | fullpass 2 | filler=v3 | roll 2 | pass 2 | wait 1000 | fullpass 2
         """,
-        "lost-commit-marker on kafka2 at 9");
+        "lost-commit-marker on kafka2 at 9",
+        "uneven-compaction on kafka1 at 6");
   }
 
   @Test
@@ -427,7 +428,8 @@ class WrittenHistoriesTest {
         p2: k0=v30 | p2: commit | p3: commit | roll 2 | pass 2 | fullpass 2 | wait 1000
         fullpass 2
         """,
-        "lost-commit-marker on kafka2 at 4");
+        "lost-commit-marker on kafka2 at 4",
+        "uneven-compaction on kafka3 at 1");
   }
 
   @Test
