@@ -265,12 +265,18 @@ public final class GivenReplica implements Closeable {
         .toList();
   }
 
+  /**
+   * Whether the metadata log shows an outage in which it can have missed a tombstone or a marker.
+   */
+  public boolean hadLongOutage() {
+    return !isSetAside()
+        && partition().isPresent()
+        && cluster.hadLongOutage(partition().get(), replica());
+  }
+
   /** Without a second replica, only the metadata log can show that this one may be wrong. */
   Optional<NotExamined> noteOnOutage() {
-    return compared.isEmpty()
-            && !isSetAside()
-            && partition().isPresent()
-            && cluster.hadLongOutage(partition().get(), replica())
+    return compared.isEmpty() && hadLongOutage()
         ? Optional.of(
             new NotExamined(
                 null,

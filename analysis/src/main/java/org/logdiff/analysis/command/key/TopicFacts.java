@@ -27,8 +27,8 @@ public record TopicFacts(
   /**
    * A partition that was searched.
    *
-   * @param startOffset the highest log start offset of its replicas. Compaction never moves that,
-   *     so retention or DeleteRecords has deleted the records below, latest values too
+   * @param startOffset the lowest log start offset of its replicas. Compaction never moves that, so
+   *     retention or DeleteRecords has deleted the records below, latest values too
    * @param endOffset the lowest log end offset of its replicas
    * @param lastGap the highest offset at which a replica has no record; -1 if there is none
    * @param lastExpiredGap the highest of those at which a tombstone can have outlived

@@ -160,7 +160,7 @@ final class TopicSearch {
         new TopicFacts.Searched(
             partition,
             all.size(),
-            all.stream().mapToLong(scan -> scan.startOffset).max().orElseThrow(),
+            all.stream().mapToLong(scan -> scan.startOffset).min().orElseThrow(),
             all.stream().mapToLong(scan -> scan.replica.logEndOffset()).min().orElseThrow(),
             all.stream().mapToLong(scan -> scan.lastGap).max().orElseThrow(),
             all.stream().mapToLong(scan -> scan.lastExpiredGap).max().orElseThrow(),

@@ -481,12 +481,14 @@ public final class Salvage {
               true));
     }
     if (restsOnDonor(draft)) {
+      boolean hadOutage = draft.donors.stream().anyMatch(each -> each.given().hadLongOutage());
       notes.add(
           new NotExamined(
               null,
               "whether " + donors + " has missed a tombstone or a marker where this one is damaged",
-              "the new directory would inherit that; only a third replica after --beside can tell",
-              false));
+              (hadOutage ? "it was out of the ISR for long enough, and " : "")
+                  + "the new directory would inherit that; only a third replica after --beside can tell",
+              hadOutage));
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.DifferingValues;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
@@ -112,7 +113,15 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     List<String> sentences = new ArrayList<>();
     if (!proven.isEmpty() && !isBelowRows) {
       sentences.add(
-          subject.apply(PlacedFinding.replicas(proven)) + " missed " + counted(proven) + ".");
+          subject.apply(PlacedFinding.replicas(proven))
+              + (proven.stream()
+                      .map(PlacedFinding::finding)
+                      .anyMatch(FindingCertainty::isOnlyMostLikely)
+                  ? " most likely"
+                  : "")
+              + " missed "
+              + counted(proven)
+              + ".");
     }
     sentences.add(
         isProven()
