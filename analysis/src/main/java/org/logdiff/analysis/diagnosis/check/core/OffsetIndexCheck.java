@@ -64,6 +64,7 @@ public final class OffsetIndexCheck implements IndexCheck {
 
   @Override
   public void segment(int segment) throws IOException {
+    stale = new StaleEntries(findings, segment);
     baseOffset = replica.segments().get(segment).baseOffset();
     log = replica.segments().get(segment).log().path();
     isActive = findings.context().isActive(segment);
@@ -84,7 +85,6 @@ public final class OffsetIndexCheck implements IndexCheck {
     }
     next = 0;
     wrong = 0;
-    stale = new StaleEntries(findings, segment);
     isAfterDamage = false;
   }
 
