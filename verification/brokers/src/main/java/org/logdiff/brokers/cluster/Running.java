@@ -59,6 +59,14 @@ public final class Running {
     return this;
   }
 
+  /** Answers yes if {@code logdiff-repair produce} asks whether some keys should exist. */
+  public Running wantingAllKeys() throws IOException {
+    if (until("Type yes or no") != null) {
+      type("yes");
+    }
+    return this;
+  }
+
   public boolean hasSaid(String text) {
     return said.indexOf(text) >= 0;
   }

@@ -5,11 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
+import org.logdiff.brokers.cluster.ReplicaLog;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.scenario.AbortedHistory;
@@ -115,8 +118,13 @@ public final class BrokerLogsTrial {
 
   /** Only broker 1 lacks the deleted key, so the plan asks before it removes that key. */
   private void answerUpToOffer(Running script, Map<String, String> truth) throws IOException {
-    Path list =
-        Files.writeString(work.resolve("keys"), String.join("\n", truth.keySet()) + "\nEND\n");
+    Set<String> keys = new TreeSet<>(truth.keySet());
+    stage.log(Stage.FOO_0, 1).batches().stream()
+        .flatMap(batch -> batch.records().stream())
+        .map(ReplicaLog.Entry::key)
+        .filter(key -> key != null && key.startsWith(Stage.FILLER_KEY))
+        .forEach(keys::add);
+    Path list = Files.writeString(work.resolve("keys"), String.join("\n", keys) + "\nEND\n");
     while (script.until("Type ", Running.OFFER) instanceof String said) {
       if (said.contains(Running.OFFER)) {
         return;

@@ -200,7 +200,7 @@ public final class OpenTransactionsTrial implements AutoCloseable {
               tools.set("SAVED", saved(plan, "wrong").toString());
               for (String command :
                   commands(plan.action("save-wrong-outcomes").at("/undo/0"), "undoCommands")) {
-                plan.start(command).ends(0, "");
+                plan.start(command).wantingAllKeys().ends(0, "");
               }
             })
         .follow();

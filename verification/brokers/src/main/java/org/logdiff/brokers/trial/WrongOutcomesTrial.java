@@ -238,7 +238,12 @@ public final class WrongOutcomesTrial implements AutoCloseable {
               .orElseThrow(() -> new IllegalStateException("the plan has not saved " + pattern))
               .toString());
     }
-    runCommands(followed.get(save).path("undo").path(instruction).findValues("undoCommands"));
+    for (JsonNode commands :
+        followed.get(save).path("undo").path(instruction).findValues("undoCommands")) {
+      for (JsonNode command : commands) {
+        tools.start(command.asText()).wantingAllKeys().ends(0, "");
+      }
+    }
   }
 
   private void runCommands(List<JsonNode> lists) throws Exception {
