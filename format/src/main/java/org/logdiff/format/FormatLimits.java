@@ -1,9 +1,6 @@
 package org.logdiff.format;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
-import org.logdiff.format.privacy.Shown;
 
 /**
  * The named limits against which lengths and counts are checked before anything is allocated. Each
@@ -30,24 +27,6 @@ public final class FormatLimits {
   public static int largestDecompressedBytes() {
     return (int)
         Math.min(LARGEST_DECOMPRESSED_BYTES, Runtime.getRuntime().maxMemory() / PAYLOADS_IN_HEAP);
-  }
-
-  /** A listed file takes about 420 bytes of heap, and a directory is listed twice to open it. */
-  private static final long MOST_FILES = Runtime.getRuntime().maxMemory() >> 10;
-
-  /**
-   * Refuses more files than the heap has room for, before their listings fill it.
-   *
-   * @param directory the one with which the count has reached that number
-   */
-  public static void requireRoomForFiles(Path directory, long files) throws IOException {
-    if (files > MOST_FILES) {
-      throw new IOException(
-          Shown.path(directory)
-              + ": too many files for this heap, whose limit is "
-              + MOST_FILES
-              + " for the replicas of one partition. Allow 2 KiB for each file with LOGDIFF_OPTS=-XmxSIZE");
-    }
   }
 
   /** How it ends, and nothing else, what is said of a payload above the limit. */

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import org.logdiff.format.FormatLimits;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -226,7 +225,7 @@ public final class ReadOnlyFile implements Closeable {
         if (entry != null) {
           entries.add(entry);
         }
-        FormatLimits.requireRoomForFiles(directory, entries.size());
+        FileLimit.requireRoom(directory, entries.size());
       }
     } catch (java.nio.file.DirectoryIteratorException e) {
       throw e.getCause();

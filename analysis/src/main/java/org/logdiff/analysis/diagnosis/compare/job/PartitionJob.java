@@ -62,12 +62,12 @@ import org.logdiff.analysis.report.PartitionOutline;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.analysis.report.VerdictRule;
-import org.logdiff.format.FormatLimits;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.MetaProperties;
 import org.logdiff.format.checkpoint.PartitionMetadata;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.disk.FileLimit;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.privacy.Shown;
 
@@ -541,7 +541,7 @@ public final class PartitionJob {
     for (ReplicaSource source : sources) {
       PartitionDirectory.listAgain(view, source.directory())
           .ifPresent(listing -> listings.put(source, listing));
-      FormatLimits.requireRoomForFiles(
+      FileLimit.requireRoom(
           source.directory(),
           listings.values().stream().mapToLong(each -> each.entries().size()).sum());
     }
