@@ -125,10 +125,26 @@ public final class Printable {
 
   /** How many columns printable text takes. */
   public static int columns(CharSequence text) {
-    return text.codePoints().map(c -> Math.max(0, WCWidth.wcwidth(c))).sum();
+    return isPlainAscii(text, false)
+        ? text.length()
+        : text.codePoints().map(c -> Math.max(0, WCWidth.wcwidth(c))).sum();
+  }
+
+  /** Whether each character is shown as it is, in one column. */
+  private static boolean isPlainAscii(CharSequence text, boolean quotes) {
+    for (int at = 0; at < text.length(); at++) {
+      char c = text.charAt(at);
+      if (c < ' ' || c >= 0x7f || (quotes && (c == '"' || c == '\\'))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private String escape(CharSequence raw, boolean quotes) {
+    if (isPlainAscii(raw, quotes)) {
+      return raw.toString();
+    }
     StringBuilder shown = new StringBuilder(raw.length());
     boolean afterLetter = false;
     for (int at = 0; at < raw.length(); ) {

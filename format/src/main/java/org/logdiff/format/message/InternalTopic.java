@@ -1,8 +1,10 @@
 package org.logdiff.format.message;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.Damage;
 import org.logdiff.format.DamageKind;
@@ -34,6 +36,9 @@ public enum InternalTopic {
 
   private static final int FRAME_VERSION = 1;
 
+  private static final Map<String, InternalTopic> BY_NAME =
+      Arrays.stream(values()).collect(Collectors.toMap(InternalTopic::topic, each -> each));
+
   private final String topic;
   private final String schemaFile;
   private SchemaCatalog catalog;
@@ -45,7 +50,7 @@ public enum InternalTopic {
 
   /** The one with a topic's name; empty for other topics. */
   public static Optional<InternalTopic> of(String topic) {
-    return Arrays.stream(values()).filter(internal -> internal.topic.equals(topic)).findFirst();
+    return Optional.ofNullable(BY_NAME.get(topic));
   }
 
   public String topic() {

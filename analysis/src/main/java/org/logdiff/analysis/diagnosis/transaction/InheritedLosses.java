@@ -63,6 +63,7 @@ public final class InheritedLosses {
 
   private final List<ByProducer<OpenAtLogEnd>> openByProducer = new ArrayList<>();
   private final Map<Long, List<ProducerEvent>> eventsOf = new HashMap<>();
+  private final Map<Integer, Running> running = new HashMap<>();
   private final List<InheritedLoss> losses = new ArrayList<>();
   private final List<UnexplainedOpen> unexplained = new ArrayList<>();
 
@@ -156,7 +157,7 @@ public final class InheritedLosses {
   public List<OpenAtLogEnd> onlyUntilNextStart(int replica) {
     return OpenAtLogEnd.untilNextStart(replicas.get(replica)).isEmpty()
         ? List.of()
-        : OpenAtLogEnd.of(replica, replicas.get(replica).untilNextStart(), events).stream()
+        : onRunningBroker(replica).all().stream()
             .filter(each -> openOn(replica, each.producerId()).isEmpty())
             .toList();
   }
@@ -166,10 +167,22 @@ public final class InheritedLosses {
    * its beginning, an abort has to name that offset, and not the first one that is left.
    */
   public OpenAtLogEnd untilNextStart(int replica, OpenAtLogEnd transaction) {
-    return OpenAtLogEnd.of(replica, replicas.get(replica).untilNextStart(), events).stream()
-        .filter(each -> each.producerId() == transaction.producerId())
+    return onRunningBroker(replica).byProducer().of(transaction.producerId()).stream()
         .findFirst()
         .orElse(transaction);
+  }
+
+  private record Running(List<OpenAtLogEnd> all, ByProducer<OpenAtLogEnd> byProducer) {}
+
+  /** Made once for each replica, because that replays the last batches of all producers. */
+  private Running onRunningBroker(int replica) {
+    return running.computeIfAbsent(
+        replica,
+        _ -> {
+          List<OpenAtLogEnd> all =
+              OpenAtLogEnd.of(replica, replicas.get(replica).untilNextStart(), events);
+          return new Running(all, new ByProducer<>(all, OpenAtLogEnd::producerId));
+        });
   }
 
   /**

@@ -7,8 +7,13 @@ import java.util.regex.Pattern;
 
 /** Times for people: UTC, with milliseconds. */
 public final class Times {
-  private static final DateTimeFormatter FORMAT =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+  private static final DateTimeFormatter UP_TO_MINUTE =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:").withZone(ZoneOffset.UTC);
+
+  private record Minute(long sinceEpoch, String text) {}
+
+  /** The formatter is slow, and neighbouring records are mostly of the same minute. */
+  private static volatile Minute lastMinute = new Minute(-1, "");
 
   /** Of a moment as it is shown. */
   public static final int COLUMNS = 24;
@@ -29,9 +34,16 @@ public final class Times {
 
   /** As in {@code 2026-11-30T21:41:21.425Z}; the number itself for -1 and what no year has. */
   public static String of(long ms) {
-    return ms < 0 || ms > LAST_SHOWN_MS
-        ? Long.toString(ms)
-        : FORMAT.format(Instant.ofEpochMilli(ms));
+    if (ms < 0 || ms > LAST_SHOWN_MS) {
+      return Long.toString(ms);
+    }
+    Minute minute = lastMinute;
+    if (minute.sinceEpoch() != ms / 60_000) {
+      minute = new Minute(ms / 60_000, UP_TO_MINUTE.format(Instant.ofEpochMilli(ms)));
+      lastMinute = minute;
+    }
+    String digits = Long.toString(100_000 + ms % 60_000); // the leading 1 keeps the zeros
+    return minute.text() + digits.substring(1, 3) + '.' + digits.substring(3) + 'Z';
   }
 
   /** To the second, as in {@code 2026-11-30 21:41:21 UTC}. */

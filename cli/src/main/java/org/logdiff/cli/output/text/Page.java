@@ -20,6 +20,9 @@ public final class Page {
    */
   private static final int LONGEST_COMMAND = 1000;
 
+  /** No layout depends on the exact height of a text that is far taller than a screen. */
+  private static final int MEASURED_LINES = 500;
+
   /** A part of a line in one style. */
   public record Piece(Style style, String text) {
     public static Piece plain(String text) {
@@ -177,7 +180,7 @@ public final class Page {
       blankDue = false;
       blankLines++;
     }
-    linesOnTerminal += wraps() ? 1 : lines(0, line);
+    linesOnTerminal += wraps() || linesOnTerminal > MEASURED_LINES ? 1 : lines(0, line);
     out.append(line.stripTrailing()).append('\n');
     begun = true;
   }

@@ -2,12 +2,15 @@ package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.logdiff.cli.console.Printable;
 
 /** Breaks printable text into lines. */
 public final class Wrapping {
   /** A broker's name, as in "broker 2", stays on one line. */
-  private static final String BETWEEN_WORDS = "(?<!\\b[Bb]roker) +| +(?!\\d)";
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("(?<!\\b[Bb]roker) +| +(?!\\d)");
+
+  private static final Pattern AFTER_SPACE = Pattern.compile("(?<= )");
 
   private Wrapping() {}
 
@@ -15,7 +18,7 @@ public final class Wrapping {
   public static List<String> of(String text, int width) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
-    String[] words = text.trim().split(BETWEEN_WORDS);
+    String[] words = BETWEEN_WORDS.split(text.trim(), 0);
     if (Printable.columns(text) <= width) {
       return List.of(String.join(" ", words));
     }
@@ -42,7 +45,7 @@ public final class Wrapping {
     }
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
-    for (String word : text.split("(?<= )")) {
+    for (String word : AFTER_SPACE.split(text, 0)) {
       if (!line.isEmpty() && Printable.columns(line) + Printable.columns(word) > width) {
         lines.add(line.toString());
         line.setLength(0);
