@@ -3,16 +3,17 @@ package org.logdiff.brokers.trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.brokers.cluster.CleanerPasses;
 import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.cluster.ClusterSettings;
 import org.logdiff.brokers.cluster.KafkaTools;
-import org.logdiff.brokers.cluster.ReplicaLog;
 import org.logdiff.brokers.cluster.Running;
 import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.scenario.AbortedHistory;
@@ -38,6 +39,8 @@ import org.logdiff.brokers.stage.Truth;
  */
 public final class BrokerLogsTrial {
   private static final String LOG_DIRS = "evidence/kafka1 evidence/kafka2 evidence/kafka3 -p foo-0";
+
+  private static final Pattern TABLE = Pattern.compile("The table of the undecided keys is (\\S+)");
 
   private final Path work;
   private final Cluster cluster;
@@ -118,20 +121,31 @@ public final class BrokerLogsTrial {
 
   /** Only broker 1 lacks the deleted key, so the plan asks before it removes that key. */
   private void answerUpToOffer(Running script, Map<String, String> truth) throws IOException {
-    Set<String> keys = new TreeSet<>(truth.keySet());
-    stage.log(Stage.FOO_0, 1).batches().stream()
-        .flatMap(batch -> batch.records().stream())
-        .map(ReplicaLog.Entry::key)
-        .filter(key -> key != null && key.startsWith(Stage.FILLER_KEY))
-        .forEach(keys::add);
-    Path list = Files.writeString(work.resolve("keys"), String.join("\n", keys) + "\nEND\n");
     while (script.until("Type ", Running.OFFER) instanceof String said) {
       if (said.contains(Running.OFFER)) {
         return;
       }
-      script.type(said.contains("Type the path") ? "foo=" + list : "yes");
+      Matcher table = TABLE.matcher(said);
+      script.type(table.find() ? filled(Path.of(table.group(1)), truth).toString() : "yes");
     }
     throw new IllegalStateException("the script has not come to its offer to write the keys");
+  }
+
+  /** A value's own decision is in the next column. The truth leaves out the filler keys. */
+  private Path filled(Path table, Map<String, String> truth) throws IOException {
+    List<String> rows = new ArrayList<>(Files.readAllLines(table));
+    List<String> columns = List.of(rows.getFirst().split(",", -1));
+    for (int row = 1; row < rows.size(); row++) {
+      List<String> cells = Arrays.asList(rows.get(row).split(",", -1));
+      String key = cells.get(columns.indexOf("key"));
+      cells.set(
+          columns.indexOf("decision"),
+          truth.containsKey(key)
+              ? cells.get(cells.indexOf(truth.get(key)) + 1)
+              : key.startsWith(Stage.FILLER_KEY) ? "keep" : "delete");
+      rows.set(row, String.join(",", cells));
+    }
+    return Files.write(work.resolve("filled.csv"), rows);
   }
 
   private void expectFromEachLeader(Map<String, String> truth) throws Exception {

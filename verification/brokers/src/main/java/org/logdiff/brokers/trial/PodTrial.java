@@ -383,7 +383,7 @@ public final class PodTrial {
   }
 
   private JsonNode user(String name) throws IOException {
-    return new YAMLMapper().readTree(example(DEPLOYMENT, "name: " + name + "\n"));
+    return new YAMLMapper().readTree(example(DEPLOYMENT, "  name: " + name + "\n"));
   }
 
   private Writer payments() {
