@@ -88,6 +88,12 @@ final class PartitionSurvey {
     key.isDeletedByUndone = record.message().value() == null;
   }
 
+  /** After {@link #read}. An undone tombstone may have left no record. */
+  boolean hasTraceOfUndone() {
+    return keys.values().stream()
+        .anyMatch(key -> key.isInUndoneFile && (key.inLog != null || key.isDeletedByUndone));
+  }
+
   boolean hasKeyInBothFiles() {
     return keys.values().stream().anyMatch(key -> key.latestLine > 0 && key.isInUndoneFile);
   }

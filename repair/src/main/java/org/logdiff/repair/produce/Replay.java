@@ -85,6 +85,13 @@ public final class Replay {
       writer.begin(
           partition, topic, survey.keys(), survey.read(leaders, topic, fileTimeMs, patience));
     }
+    if (undoneFile.isPresent()
+        && surveys.values().stream().anyMatch(PartitionSurvey::hasKeyInBothFiles)
+        && surveys.values().stream().noneMatch(PartitionSurvey::hasTraceOfUndone)) {
+      throw new Stop(
+          "the log serves no record with a key of the second file, so there is nothing to undo. "
+              + ONE_AT_A_TIME);
+    }
     askAboutAbsentKeys(approval);
     file.forEach(record -> produce(record, writer));
     if (undoneFile.isPresent()) {
@@ -209,7 +216,7 @@ public final class Replay {
           undoneFile.isPresent() && !key.isInUndoneFile
               ? "is skipped, because the second file does not have it"
               : key.inLog == null
-                  ? "is skipped, because it has been deleted since"
+                  ? "is skipped, because the log has no record of it to undo"
                   : "is skipped, because it has another record at offset %s, which may be newer"
                       .formatted(key.inLog.offset()));
     }

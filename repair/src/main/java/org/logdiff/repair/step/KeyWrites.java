@@ -126,8 +126,8 @@ record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
     if (offered.stream().mapToLong(values.read().summary()::keysOf).sum() == 0) {
       run.operator.say(
           pause.isPausedElsewhere()
-              ? "No key is written, because this run's backup shows none that differs. An earlier run may have removed the wrong replica before that. If consumers can have stored wrong data, take that run's file backup.*.disputed-values.jsonl, and run: "
-                  + run.command(List.of("--execute", "--write-keys", "FILE"))
+              ? "No key is written, because this run's backup shows none that differs. An earlier run may have removed the wrong replica before that. If consumers can have stored wrong data, take that run's file backup.*.disputed-values.jsonl, and not this run's empty one. This command writes its keys, and may first ask which of them should exist: "
+                  + run.command(List.of("--write-keys", "FILE"))
               : "The replicas differed on no key, so there is none to write.");
       return;
     }

@@ -83,6 +83,16 @@ class ReplayTest {
   }
 
   @Test
+  void theSaveOfAnotherAbortedTransactionIsNoUndoneFile() throws Exception {
+    Path first = file("0 a 1", "1 shared 2");
+    Path second = file("3 shared 3", "4 b 4");
+
+    Stop stop = assertThrows(Stop.class, () -> produce(first, second));
+
+    assertTrue(stop.getMessage().contains("once for each"), stop.getMessage());
+  }
+
+  @Test
   void aNewLeadersRecordIsNewerAlsoAtALowerOffset() throws Exception {
     serve("0 a old", "1 b kept");
     log.leaderEpoch++;
