@@ -51,9 +51,9 @@ class InferredDetailsTest {
     Assessment assessment = Planned.assessmentOf(partition);
 
     assertEquals(List.of("kafka1", "kafka3"), assessment.correctNames());
-    assertTrue(assessment.onlyMostLikely().containsAll(assessment.correctNames()));
     String summary = FindingCertainty.summaryOf(findingOf(partition, FindingKind.LOST_TOMBSTONE));
     assertTrue(summary.startsWith("most likely, "), summary);
+    assertEquals(List.of("kafka1", "kafka3"), assessment.onlyMostLikely());
   }
 
   @Test

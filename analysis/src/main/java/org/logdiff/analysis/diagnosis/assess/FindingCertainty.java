@@ -45,9 +45,18 @@ public enum FindingCertainty {
    * explain the same files without it.
    */
   public static boolean isOnlyMostLikely(Finding finding) {
-    return finding.confidence() == Confidence.INFERRED
-        && finding.detail().assumesNoUnrecordedEvent()
-        && of(finding) == PROVEN;
+    FindingDetail detail = finding.detail();
+    // No other replica's past makes up for a marker that the replica's own log shows to be missing.
+    boolean isShownByOwnLog =
+        detail.blame() == FindingDetail.Blame.EVERY_CAUSE
+            || (KindTable.of(finding).lack().isMarker()
+                && !detail.marker().isTransactionGone()
+                && !MissedKinds.mayBeTombstone(finding));
+    boolean isAssumed =
+        isShownByOwnLog
+            ? detail.assumes(FindingDetail.Assumption.ONE_PASS_DURING_COPY)
+            : detail.assumesNoUnrecordedEvent();
+    return isAssumed && finding.confidence() == Confidence.INFERRED && of(finding) == PROVEN;
   }
 
   /** A finding's summary with its certainty, which is known only after the summary is written. */

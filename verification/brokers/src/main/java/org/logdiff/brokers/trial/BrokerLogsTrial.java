@@ -97,8 +97,7 @@ public final class BrokerLogsTrial {
     keepSample();
     logdiff(LOG_DIRS, "Ask the team");
     logdiff(
-        LOG_DIRS + " --broker-logs evidence/logs --plan-script plan.sh",
-        "Broker 1 (kafka1) is correct");
+        LOG_DIRS + " --broker-logs evidence/logs --plan-script plan.sh", " 1 (kafka1) is correct");
     for (int broker : List.of(2, 3)) {
       RepairTrial.expect(
           false, truth.equals(served(broker)), "broker " + broker + " serves the truth");
