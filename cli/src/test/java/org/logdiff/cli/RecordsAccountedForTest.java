@@ -330,7 +330,11 @@ class RecordsAccountedForTest {
         run(3, logDir.toString(), other, sample.broker("kafka3").toString(), "-p", FOO),
         "offsets 0 to 685");
     says(run(3, logDir.toString(), other, "-p", FOO), "offsets 0 to 685");
-    says(salvage(0, logDir, "--beside", other), "Filled offsets");
+    // Broker 2 had a long outage, and no third replica shows that it has missed nothing.
+    says(salvage(3, logDir, "--beside", other), "Filled offsets");
+    says(
+        salvage(0, logDir, "--beside", other, sample.broker("kafka3").toString()),
+        "Filled offsets");
   }
 
   @Test

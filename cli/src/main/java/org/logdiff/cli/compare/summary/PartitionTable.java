@@ -107,9 +107,7 @@ public record PartitionTable(List<Line> lines) {
       return "all";
     }
     Map<String, String> marks = new LinkedHashMap<>();
-    partition
-        .names(ReplicaState.WRONG)
-        .forEach(name -> marks.put(name, mark(!partition.onlyMostLikely().contains(name))));
+    partition.names(ReplicaState.WRONG).forEach(name -> marks.put(name, ""));
     others.stream()
         .map(PlacedFinding::finding)
         .filter(PartitionTable::blamesFilesAtStart)

@@ -114,9 +114,10 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     if (!proven.isEmpty() && !isBelowRows) {
       sentences.add(
           subject.apply(PlacedFinding.replicas(proven))
-              + (proven.stream()
-                      .map(PlacedFinding::finding)
-                      .anyMatch(FindingCertainty::isOnlyMostLikely)
+              + (isProven()
+                      && proven.stream()
+                          .map(PlacedFinding::finding)
+                          .anyMatch(FindingCertainty::isOnlyMostLikely)
                   ? " most likely"
                   : "")
               + " missed "
