@@ -68,11 +68,15 @@ class LostSegmentTest {
     return noticed;
   }
 
-  /** Warnings that a replica which is behind may not get what it needs are true all the same. */
+  /**
+   * Warnings that a replica which is behind may not get what it needs, or that one still has
+   * records without a key, are true all the same.
+   */
   private static List<Finding> findings(Aftermath aftermath) {
     return HistoryCheck.compare(aftermath).partitions().get(0).findings().stream()
         .filter(finding -> finding.kind() != FindingKind.STALLED_CLEANER)
         .filter(finding -> finding.kind() != FindingKind.TOMBSTONE_AT_RISK)
+        .filter(finding -> finding.kind() != FindingKind.UNEVEN_COMPACTION)
         .toList();
   }
 
