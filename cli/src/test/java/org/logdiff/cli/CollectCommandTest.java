@@ -163,7 +163,7 @@ class CollectCommandTest {
     List<Path> slim = collect(brokers, folder, "--redact", secret('a'));
     SlimRuns.Run found = run("key", "user-17", slim, "-t", "foo", "--secret", secret('a'));
     assertEquals(1, found.status(), found.err());
-    assertTrue(found.out().contains("missed a tombstone"), found.out());
+    assertTrue(found.out().contains("Broker 2 (kafka2) lacks a tombstone"), found.out());
     assertRefused("add --secret FILE", "key", "user-17", slim, "-t", "foo");
     assertRefused("another secret", "key", "user-17", slim, "-t", "foo", "--secret", secret('b'));
     assertRefused(
