@@ -185,12 +185,16 @@ final class PartitionSurvey {
     return copies.inLog-- > 0;
   }
 
-  /** Whether the record's key is absent, and a later tombstone of it can have been removed. */
-  boolean mayBeDeletedSince(Exported record, long nowMs) {
-    return key(record).inLog == null
+  /**
+   * Whether the record's key is absent, and a later tombstone of it can have been removed. The
+   * record's age does not count, because the producer has chosen its timestamp, and
+   * delete.retention.ms can have been lower than it is now.
+   */
+  boolean mayBeDeletedSince(Exported record) {
+    return topic.isCompacted()
+        && key(record).inLog == null
         && lastGap != null
-        && newer.isNewer(lastGap, record.position(), record.topicId())
-        && topic.mayHaveRemovedTombstone(record.message().timestampMs(), nowMs);
+        && newer.isNewer(lastGap, record.position(), record.topicId());
   }
 
   /** Among the file's own records, its lines give the order. */

@@ -108,7 +108,6 @@ public final class Replay {
   }
 
   private void askAboutAbsentKeys(Approval approval) throws IOException {
-    long nowMs = System.currentTimeMillis();
     file.forEach(record -> {
       PartitionSurvey survey = surveyOf(record);
       Key key = survey.key(record);
@@ -117,7 +116,7 @@ public final class Replay {
               && record.message().key() != null
               && record.message().value() != null
               && (undoneFile.isEmpty() || key.needsUndoing())
-              && survey.mayBeDeletedSince(record, nowMs);
+              && survey.mayBeDeletedSince(record);
       if (key.mayBeDeleted && record.line() == key.latestLine && doubtfulKeys++ < KEYS_NAMED) {
         out.accept(
             "The key \"%s\" of %s has no record now."
@@ -127,7 +126,7 @@ public final class Replay {
     producesDoubtfulKeys =
         doubtfulKeys == 0
             || approval.isGiven(
-                "The log cannot show whether a producer has deleted %s since, because a tombstone would be gone by now. Should %s exist today? If only some should, remove the others' lines from the file first."
+                "The log cannot show whether a producer has deleted %s since, because compaction may have removed the tombstone. Should %s exist today? If only some should, remove the others' lines from the file first."
                     .formatted(
                         doubtfulKeys == 1
                             ? "this key"

@@ -41,16 +41,6 @@ public record TopicRules(String id, boolean mayWrite, Map<String, String> settin
     return settings.getOrDefault("cleanup.policy", "").contains("compact");
   }
 
-  /**
-   * Whether a tombstone that was written after a time can be gone. The cleaner keeps a tombstone
-   * for delete.retention.ms (Cleaner.cleanInto, Kafka 4.4.0), unless retention removes it first.
-   */
-  public boolean mayHaveRemovedTombstone(long sinceMs, long nowMs) {
-    long keptMs = number("delete.retention.ms");
-    return isCompacted()
-        && nowMs - sinceMs >= (mayExpire() ? Math.min(keptMs, number("retention.ms")) : keptMs);
-  }
-
   int maxMessageBytes() {
     String value = settings.get("max.message.bytes");
     return value == null ? DEFAULT_MAX_MESSAGE_BYTES : Integer.parseInt(value);

@@ -55,7 +55,7 @@ class ReplayTest {
     // the offset of the log's last record; delete.retention.ms; the answer; questions; produced
     "3, 86400000, false, 1, 'b=2 c=3 c=null'",
     "3, 86400000, true, 1, 'a=1 b=2 c=3 c=null'",
-    "3, 9000000000000, false, 0, 'a=1 b=2 c=3 c=null'",
+    "3, 9000000000000, false, 1, 'b=2 c=3 c=null'",
     "1, 86400000, false, 0, 'a=1 b=2 c=3 c=null'"
   })
   void aKeyWhoseTombstoneMayBeGoneIsProducedOnlyAfterAYes(
@@ -173,6 +173,7 @@ class ReplayTest {
   void onlyTheKeysThatAWrongCommitStillHoldsAreRestored() throws Exception {
     serve("5 a wrong", "7 c wrong", "9 e wrong", "10 c newer");
     Path undone = file("5 a wrong", "6 b null", "7 c wrong", "8 d wrong", "9 e wrong");
+    log.saysYes = true; // b has no record, so the log cannot show whose tombstone was the last
 
     assertEquals(
         List.of("a=1", "b=2"),
