@@ -136,6 +136,12 @@ public final class EmptyRanges {
                 || (value.isTransactional() && value.offset() > only.firstOffset));
   }
 
+  /** Whether this replica has a range with the same last value and end as another replica's. */
+  boolean hasRangeLike(Range other) {
+    Range own = byEnd.get(other.goesOnAt);
+    return own != null && own.last.offset() == other.last.offset();
+  }
+
   /**
    * Whether deletions would rarely leave such a range. Applications often delete their oldest keys
    * first, and a short run among many scattered values is a coincidence.

@@ -101,7 +101,7 @@ public final class RangeLosses {
     int loser = lost.keySet().iterator().next();
     Range range = lost.get(loser);
     boolean hadOutages = history.hadOutagesAfter(range.last());
-    if (history.witnesses(difference.losers(), range.last()) > 1
+    if (history.witnesses(lacking(range, difference), range.last()) > 1
         || lost.keySet().stream().anyMatch(r -> lacksRestart(r, lost))) {
       return Optional.empty();
     }
@@ -114,6 +114,14 @@ public final class RangeLosses {
             || range.keys() > 1
             || (lost.size() == 1 && !ranges.get(loser).isAtLogStart(range));
     return Optional.of(isLikely ? ORDINARY : POSSIBLE).filter(any -> isLikely || isPossible);
+  }
+
+  /** A difference in which the losers have an older value names only one of them. */
+  private List<Integer> lacking(Range range, Difference difference) {
+    return IntStream.range(0, ranges.size())
+        .filter(r -> difference.losers().contains(r) || ranges.get(r).hasRangeLike(range))
+        .boxed()
+        .toList();
   }
 
   /** A cleaner cannot merge a file that was cut under the running broker. */
