@@ -45,6 +45,16 @@ class RunningCopyLawTest {
   }
 
   @Test
+  void aTransactionThatTheCleanerPassedDuringTheCopyIsNotCalledStuckForCertain() {
+    campaign.judgeHealthy(222_104);
+
+    List<String> open =
+        campaign.violations.stream().filter(each -> each.contains("on all replicas")).toList();
+    assertFalse(open.isEmpty(), "the copy is no longer torn");
+    open.forEach(each -> assertTrue(each.contains("unless the copy has skipped"), each));
+  }
+
+  @Test
   void afterATrueLossThePlanForTheSecondCopyHasARepair() {
     // In this seed, one answer of the operator leaves only an ABORT of which no file has a trace.
     campaign.judgeFaulty(221_153);

@@ -16,6 +16,7 @@ import org.logdiff.analysis.diagnosis.transaction.leaderless.RecentBatches;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
 import org.logdiff.analysis.evidence.witness.alignment.ProducerBatch;
+import org.logdiff.analysis.evidence.witness.copy.CopyLimits;
 import org.logdiff.analysis.report.OffsetRange;
 
 /**
@@ -70,6 +71,9 @@ public record ComparedOpenData(
     }
     if (isPassed) {
       signs.add(Sign.CLEANER_PASSED);
+      if (mayBePassedDuringCopy(own, open)) {
+        signs.add(Sign.SEGMENT_MAY_BE_SKIPPED);
+      }
       if (data.stream().anyMatch(this::isKeptByCleaner)) {
         signs.add(Sign.CLEANER_KEPT_RECORDS);
       }
@@ -130,6 +134,19 @@ public record ComparedOpenData(
     }
     long from = markerBefore == null ? -1 : markerBefore.offset();
     return ledger.gapsBetween(from, open.firstOffset(), 1).isEmpty() ? -1 : open.firstOffset();
+  }
+
+  /**
+   * If only the segments show the pass, it can have come after the directory was listed. The marker
+   * is then in a segment that has rolled since.
+   */
+  private static boolean mayBePassedDuringCopy(Replica replica, OpenAtLogEnd open) {
+    try {
+      return replica.cleanedTo().orElse(0) <= open.firstOffset()
+          && CopyLimits.of(replica, true, List.of()).replacedBelow() > open.firstOffset();
+    } catch (IOException e) {
+      return true; // the report lists the files that could not be read
+    }
   }
 
   /** A cleaner removes aborted records, so those that it has kept were committed. */

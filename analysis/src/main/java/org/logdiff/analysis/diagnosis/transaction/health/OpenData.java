@@ -164,8 +164,8 @@ public record OpenData(
     /** Another producer's transaction is open too. Only the passes of {@code txns} note that. */
     OTHERS_OPEN,
     /**
-     * See {@link OpenData#mayLackSegmentWithMarker}. The comparison asks {@code CopyDoubts}
-     * instead.
+     * The copy of a running broker can lack the segment with the marker. For a gap between
+     * segments, the comparison asks {@code CopyDoubts} instead.
      */
     SEGMENT_MAY_BE_SKIPPED,
     /** Bytes after its beginning are unreadable. */
