@@ -78,7 +78,7 @@ class KeyCommandTest {
   void theCommitsOfAGroupAreShownAsInspectShowsThem() {
     String sample = "samples/captured/lost-group-offsets/kafka1";
     String history =
-        out(0, "key", "/./", sample, "-t", "__consumer_offsets", "-k", "--show-values");
+        out(3, "key", "/./", sample, "-t", "__consumer_offsets", "-k", "--show-values");
     assertTrue(Pattern.compile("offset=\\d+,\\s+leaderEpoch=").matcher(history).find(), history);
     assertFalse(history.contains("\\x00"), history);
   }

@@ -79,8 +79,10 @@ class RescueCommandsTest {
                     + text(record.get("value")));
           }
           assertEquals(Files.readAllLines(file), lines, file::toString);
-          assertEquals(
-              console.err().contains("Skipped the transaction") ? 3 : 0, status, console::err);
+          boolean lacksMarker =
+              console.err().contains("Skipped the transaction")
+                  || console.err().contains("which records were committed");
+          assertEquals(lacksMarker ? 3 : 0, status, console::err);
           assertFalse(console.err().contains("damaged"), console::err);
         }
       }

@@ -84,7 +84,7 @@ class TopicExportTest {
 
     export(3, given[0], given[1], "-p", "foo-0");
 
-    says(console.err(), "whether this replica has deleted keys or aborted records");
+    says(console.err(), "the comparison of the replicas is undetermined");
   }
 
   @Test

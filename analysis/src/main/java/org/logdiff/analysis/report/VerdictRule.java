@@ -25,7 +25,7 @@ public final class VerdictRule {
   }
 
   /** Replicas that have all lost one marker agree with each other, but none of them is correct. */
-  private static boolean leavesOpen(Finding finding) {
+  public static boolean leavesOpen(Finding finding) {
     return KindTable.of(finding).verdict() == Verdict.UNDETERMINED
         || finding.detail().open().isPassedByCleaner();
   }

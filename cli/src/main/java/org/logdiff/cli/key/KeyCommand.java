@@ -376,7 +376,14 @@ public final class KeyCommand extends ConsoleCommand {
             .flatMap(each -> MissingReplicaWords.addTo(each, diagnosis).stream())
             .toList();
     KeySearch search =
-        KeySearch.joined(List.of(ofGiven, new KeySearch(List.of(), 0, List.of(), unseen)));
+        KeySearch.joined(
+            List.of(
+                ofGiven,
+                new KeySearch(
+                    List.of(),
+                    0,
+                    List.of(),
+                    unseen.isEmpty() ? question.doubts(ofGiven) : unseen)));
     return write(
             () -> answers,
             diagnosis,

@@ -85,14 +85,12 @@ final class KeyQuestion {
     inquiry.follow(brokers, isWanted, keys, topicsWithKey);
   }
 
-  /**
-   * Compares the partitions in which a lost tombstone or marker may bear on a key that was found.
-   */
+  /** Compares the partitions that have the key, so that the answer is no surer than that. */
   void compare(Console console, List<List<Path>> brokers, KeySearch found, KeyDiagnosis diagnosis) {
     List<String> partitions =
         Stream.concat(
                 found.histories().stream()
-                    .filter(ComparisonWords::isWorthComparing)
+                    .filter(each -> each.replicas().size() > 1 || ComparisonWords.mayLackRecord(each))
                     .map(KeyHistory::partition),
                 diagnosis.answers().stream()
                     .map(KeyAnswer::subject)
@@ -105,6 +103,16 @@ final class KeyQuestion {
           Comparison.assessments(
               console.view(), brokers, partitions, console.brokerNames(), progress);
     }
+  }
+
+  /** What the comparison has left open in the partitions that have the key. */
+  List<String> doubts(KeySearch found) {
+    return found.histories().stream()
+        .map(KeyHistory::partition)
+        .distinct()
+        .flatMap(partition -> assessment(partition).stream())
+        .flatMap(partition -> ComparisonWords.doubtAbout(partition).stream())
+        .toList();
   }
 
   void readGroupsIn(List<Path> logDirs) {

@@ -1,6 +1,8 @@
 package org.logdiff.cli.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -85,6 +87,48 @@ class OneStandardLawTest {
             "--beside",
             sample.brokers().subList(1, sample.brokers().size()));
     assertTrue(start.status() != 0 || ExitStatus.of(report) != ExitStatus.ERROR_FOUND, start::text);
+  }
+
+  @ParameterizedTest
+  @MethodSource("samples")
+  void withoutOneBrokerNoCommandIsGreenBesideAnUndeterminedComparison(Sample sample)
+      throws IOException {
+    for (Path leftOut : sample.brokers()) {
+      List<Path> given = sample.brokers().stream().filter(each -> !each.equals(leftOut)).toList();
+      if (given.size() < 2 || run("compare", given, "-p", "foo-0").status() != 3) {
+        continue;
+      }
+      for (Run run :
+          List.of(
+              run("key", "absent", given, "-p", "foo-0"),
+              run("key", "/./", given, "-p", "foo-0"),
+              run("export", given, "-p", "foo-0", "--out", folder.resolve(runs + ".jsonl")),
+              run(
+                  "salvage",
+                  given.getFirst(),
+                  "-p",
+                  "foo-0",
+                  "--out",
+                  folder.resolve("new-" + runs).resolve("foo-0"),
+                  "--beside",
+                  given.subList(1, given.size())))) {
+        assertNotEquals(0, run.status(), run::text);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("samples")
+  void oneReplicaIsNotGreenWhereItsCheckFindsALostMarker(Sample sample) throws IOException {
+    for (Path broker : sample.brokers()) {
+      Run check = run("check", broker, "-p", "foo-0");
+      Run export = run("export", broker, "-p", "foo-0", "--out", folder.resolve(runs + ".jsonl"));
+      if (check.status() == 1 && check.text().contains("marker")) {
+        assertNotEquals(0, export.status(), export::text);
+      } else if (check.status() == 0) {
+        assertFalse(export.text().contains("which records were committed"), export::text);
+      }
+    }
   }
 
   private void export(Sample sample, PartitionReport partition) throws IOException {

@@ -34,7 +34,7 @@ public record SegmentExtent(
    * @param largestTimestamp of the log's batches; MIN_VALUE without any
    * @return in words; empty if the log reaches as far as it should
    */
-  Optional<String> missing(
+  public Optional<String> missing(
       long baseOffset, long nextOffset, long endPosition, long largestTimestamp) {
     if (missingSegment.isPresent()) {
       return Optional.of(

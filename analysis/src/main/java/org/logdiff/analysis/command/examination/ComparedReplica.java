@@ -1,5 +1,7 @@
 package org.logdiff.analysis.command.examination;
 
+import org.logdiff.analysis.report.VerdictRule;
+import org.logdiff.analysis.report.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,31 +59,6 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
         .findFirst();
   }
 
-  /** Only another replica shows a missed tombstone or marker, and none was examined whole. */
-  public Optional<NotExamined> lackOfWitness() {
-    List<String> others =
-        partition.replicas().stream()
-            .map(ReplicaSummary::name)
-            .filter(name -> !name.equals(replica.name()))
-            .toList();
-    boolean hasNoWitness =
-        !others.isEmpty()
-            && partition.notExamined().stream()
-                .filter(NotExamined::leavesVerdictOpen)
-                .map(NotExamined::replica)
-                .toList()
-                .containsAll(others);
-    return Optional.of(
-            new NotExamined(
-                null,
-                "whether this replica has deleted keys or aborted records",
-                "a part of "
-                    + Words.and(others)
-                    + " could not be examined. Compare the replicas with logdiff before you use the records",
-                true))
-        .filter(_ -> hasNoWitness);
-  }
-
   /** The difference in spite of which this replica is called correct, if no file proves that. */
   public Optional<String> differenceDecidedByInference() {
     return difference()
@@ -99,7 +76,11 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
   }
 
   private boolean isCorrect() {
-    return Assessment.of(PartitionFacts.of(partition)).correctNames().contains(replica.name());
+    return correctNames().contains(replica.name());
+  }
+
+  private List<String> correctNames() {
+    return Assessment.of(PartitionFacts.of(partition)).correctNames();
   }
 
   /** The sentence of the first finding by which the replicas differ in their keys or markers. */
@@ -111,13 +92,37 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
   }
 
   /**
-   * What the comparison has left open about this replica or about all, so that no command that
-   * reads this replica is greener.
+   * What the comparison has left open, so that no command that reads this replica is greener. A
+   * doubt about another replica counts too, unless the comparison vouches for this one. In a
+   * compacted log that takes a second correct replica, which would show a missed tombstone.
    */
-  public List<NotExamined> openNotes() {
+  public List<NotExamined> openNotes(boolean isCompacted) {
+    boolean isUndecided =
+        partition.verdict() == Verdict.UNDETERMINED
+            && (!isCorrect() || (isCompacted && correctNames().size() == 1));
+    return Stream.concat(
+            partition.notExamined().stream()
+                .filter(note ->
+                    note.leavesVerdictOpen() && !JUDGED_BY_COMMAND.contains(note.cause()))
+                .filter(note ->
+                    isUndecided || note.replica() == null || note.replica().equals(replica.name())),
+            partition.findings().stream()
+                .filter(finding -> isUndecided && VerdictRule.leavesOpen(finding))
+                .limit(1)
+                .map(finding ->
+                    new NotExamined(
+                        null,
+                        "whether this replica has the right records",
+                        "the comparison of the replicas is undetermined, because "
+                            + FindingCertainty.summaryOf(finding),
+                        true)))
+        .toList();
+  }
+
+  /** The doubts about replicas that were not given, which filling this one's holes does not end. */
+  public List<NotExamined> notesOnUnseenReplicas() {
     return partition.notExamined().stream()
-        .filter(note -> note.leavesVerdictOpen() && !JUDGED_BY_COMMAND.contains(note.cause()))
-        .filter(note -> note.replica() == null || note.replica().equals(replica.name()))
+        .filter(note -> note.leavesVerdictOpen() && note.has(NotExamined.Cause.MISSING_REPLICAS))
         .toList();
   }
 

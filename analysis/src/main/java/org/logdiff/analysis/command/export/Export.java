@@ -322,6 +322,9 @@ public final class Export implements Closeable {
     }
     if (others.isEmpty()) {
       given.noteOnOutage().ifPresent(notes::add);
+      if (isCommitted && outcomes != null && outcomes.hasTransactions()) {
+        given.noteOnLostMarker(request.brokerNames()).ifPresent(notes::add);
+      }
     }
     notes.addAll(pass.walk().doubts(false));
     notes.addAll(given.segments().contradictions());

@@ -1,5 +1,10 @@
 package org.logdiff.analysis.command.export;
 
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.Lack;
+import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
+import java.util.Collection;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +57,7 @@ public final class GivenReplica implements Closeable {
   private final ReadSegments segments;
 
   private ReplicaConfig config;
+  private Collection<CheckedLog> checked;
   private Optional<ComparedReplica> compared = Optional.empty();
 
   private GivenReplica(
@@ -257,12 +263,7 @@ public final class GivenReplica implements Closeable {
 
   /** The comparison's notes on a directory that is set aside are about its successor. */
   public List<NotExamined> leftOpenByComparison() {
-    return compared.filter(any -> !isSetAside()).stream()
-        .flatMap(own ->
-            Stream.concat(
-                own.openNotes().stream(),
-                own.lackOfWitness().filter(_ -> mayBeCompacted()).stream()))
-        .toList();
+    return compared.filter(any -> !isSetAside()).map(own -> own.openNotes(mayBeCompacted())).orElse(List.of());
   }
 
   /**
@@ -310,25 +311,50 @@ public final class GivenReplica implements Closeable {
     return compared.map(own -> own.verified(balance)).orElse(balance);
   }
 
-  /** Whether the log ends inside a completed transaction. This reads the log once more. */
+  /** Whether the log ends inside a completed transaction. */
   public Optional<NotExamined> againstCoordinators(BrokerNames names) {
     return logDirs().isEmpty()
             || isSetAside()
             || !CompletedTransactions.appliesTo(found.source(), metadata())
         ? Optional.empty()
-        : Checkup.ofLogsToServe(
-                replica().view(),
-                cluster.logDirs(),
-                List.of(found.source()),
-                metadata(),
-                cluster.config(),
-                names,
-                progress)
-            .values()
-            .stream()
+        : checked(names).stream()
             .flatMap(log -> log.contradiction().stream())
             .findFirst()
             .map(Contradiction::note);
+  }
+
+  /** Without a second replica, only {@code check} can show that this one has lost a marker. */
+  public Optional<NotExamined> noteOnLostMarker(BrokerNames names) {
+    return compared.isPresent() || partition().isEmpty()
+        ? Optional.empty()
+        : checked(names).stream()
+            .flatMap(log -> log.findings().stream())
+            .filter(each -> each.severity() == Severity.ERROR && Lack.of(each).isMarker())
+            .findFirst()
+            .map(finding ->
+                new NotExamined(
+                    null,
+                    "which records were committed",
+                    FindingCertainty.summaryOf(finding)
+                        + ". Compare the replicas with logdiff before you use the records",
+                    true));
+  }
+
+  /** What {@code check} finds. The first call reads the log once more. */
+  private Collection<CheckedLog> checked(BrokerNames names) {
+    if (checked == null) {
+      checked =
+          Checkup.ofLogsToServe(
+                  replica().view(),
+                  cluster.logDirs(),
+                  List.of(found.source()),
+                  metadata(),
+                  cluster.config(),
+                  names,
+                  progress)
+              .values();
+    }
+    return checked;
   }
 
   public ClusterMetadataLog metadata() {

@@ -180,6 +180,9 @@ public final class Salvage {
     if (!unended(draft, LogOutcome.OPEN).isEmpty() && !draft.isFilled && draft.lost.isEmpty()) {
       given.againstCoordinators(request.brokerNames()).ifPresent(notes::add);
     }
+    if (draft.outcomes.hasTransactions() && draft.holes.isEmpty()) {
+      given.noteOnLostMarker(request.brokerNames()).ifPresent(notes::add);
+    }
     DirectoryWriter writer =
         new DirectoryWriter(draft, destination.isNewTopic(), output, request.nowMs());
     writer.write(destination.topicId());
@@ -215,6 +218,7 @@ public final class Salvage {
       noteDisagreement();
     } else {
       differences.forEach((other, why) -> unused.put(other.name(), why));
+      given.compared().map(ComparedReplica::notesOnUnseenReplicas).ifPresent(notes::addAll);
     }
     // Replicas are compacted to different degrees, so one that can fill all holes goes first.
     for (OtherReplica other :

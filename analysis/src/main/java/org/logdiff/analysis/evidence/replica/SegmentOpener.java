@@ -1,5 +1,6 @@
 package org.logdiff.analysis.evidence.replica;
 
+import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,6 +88,33 @@ public final class SegmentOpener {
         lastTimed(directory.view(), files)
             .filter(entry -> entry.offset(files.baseOffset()) < nextBaseOffset),
         missing);
+  }
+
+  /**
+   * The base offsets of the closed segments that end before a batch that their indexes name. A log
+   * that is cut between two batches does not show that by itself.
+   *
+   * @throws IOException if a log cannot be read
+   */
+  public static List<Long> cutBaseOffsets(PartitionDirectory directory) throws IOException {
+    List<Segment> opened = new ArrayList<>();
+    try {
+      new SegmentOpener(directory, directory.segments()).open(opened);
+      List<Long> cut = new ArrayList<>();
+      for (Segment each : opened) {
+        if (each.extent().missingSegment().isEmpty()
+            && each.extent()
+                .missing(each.baseOffset(), LogEnd.of(each), each.sizeBytes(), Long.MIN_VALUE)
+                .isPresent()) {
+          cut.add(each.baseOffset());
+        }
+      }
+      return cut;
+    } finally {
+      for (Segment each : opened) {
+        each.close();
+      }
+    }
   }
 
   /**

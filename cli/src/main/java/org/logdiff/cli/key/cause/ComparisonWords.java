@@ -1,5 +1,6 @@
 package org.logdiff.cli.key.cause;
 
+import org.logdiff.analysis.report.Verdict;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class ComparisonWords {
   /**
    * Whether a replica may have missed a tombstone of the key, or the marker of one of its records.
    */
-  public static boolean isWorthComparing(KeyHistory history) {
+  public static boolean mayLackRecord(KeyHistory history) {
     return !history.endsAlike()
         || history.replicas().stream().anyMatch(KeyHistory.OnReplica::mayLackMarker)
         || history.replicas().stream()
@@ -49,6 +50,14 @@ public final class ComparisonWords {
                 .distinct()
                 .count()
             > 1;
+  }
+
+  /** Empty unless the verdict of the comparison is undetermined. */
+  public static Optional<String> doubtAbout(Assessment partition) {
+    return Optional.of(
+            "The comparison of %s is undetermined, so a fault may hide there. Compare the replicas with logdiff to see why"
+                .formatted(Shown.partition(partition.partition())))
+        .filter(_ -> partition.isCompared() && partition.facts().verdict() == Verdict.UNDETERMINED);
   }
 
   /**
@@ -169,7 +178,7 @@ public final class ComparisonWords {
 
   /** For the replicas of a running cluster, which are not compared. */
   public static void addDoubtTo(Answer answer, KeyHistory history) {
-    if (isWorthComparing(history)
+    if (mayLackRecord(history)
         && versionsOf(history).stream()
             .limit(1)
             .anyMatch(each -> each.outcome() != Explained.Outcome.NONE)) {
@@ -254,6 +263,14 @@ public final class ComparisonWords {
             .toList();
     List<String> wrong = partition.names(ReplicaState.WRONG);
     if (losses.isEmpty() && (wrong.isEmpty() || !differs(answer))) {
+      if (partition.facts().verdict() == Verdict.INCONSISTENT
+          && history.endsAlike()
+          && !answer.dependsOnLossIn(history.partition())
+          && answer.affectedIn(history.partition()).isEmpty()) {
+        answer.detail(
+            "The replicas agree on this key, but the comparison finds %s inconsistent."
+                .formatted(Shown.partition(history.partition())));
+      }
       return;
     }
     for (PlacedFinding loss : losses) {

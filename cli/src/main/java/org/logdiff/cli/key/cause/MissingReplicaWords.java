@@ -37,11 +37,10 @@ public final class MissingReplicaWords {
         .findFirst()
         .ifPresent(each ->
             answer.detail(leaderOf(each) + ". This answer assumes that it has the same records."));
-    partitions.stream()
+    return partitions.stream()
         .filter(each -> !each.awayForLong().isEmpty())
         .findFirst()
-        .ifPresent(each -> answer.detail(outagesOf(each) + "."));
-    return Optional.empty();
+        .map(MissingReplicaWords::outagesOf);
   }
 
   private static String outagesOf(TopicFacts.Searched searched) {

@@ -235,10 +235,16 @@ public record KeySearch(
                 .formatted(
                     Shown.partition(replica.partition()), replica.broker(), extent.startOffset()));
       }
-      for (long base :
-          PartitionDirectory.list(view, replica.directory())
-              .map(SegmentOpener::orphanedBaseOffsets)
-              .orElse(List.of())) {
+      Optional<PartitionDirectory> files = PartitionDirectory.list(view, replica.directory());
+      if (files.isEmpty()) {
+        return extent;
+      }
+      for (long base : SegmentOpener.cutBaseOffsets(files.get())) {
+        gaps.add(
+            "%s on %s: the segment at offset %d ends before a batch that its indexes name"
+                .formatted(Shown.partition(replica.partition()), replica.broker(), base));
+      }
+      for (long base : SegmentOpener.orphanedBaseOffsets(files.get())) {
         gaps.add(
             "%s on %s: the segment at offset %d is missing; only its indexes are there"
                 .formatted(Shown.partition(replica.partition()), replica.broker(), base));
