@@ -90,7 +90,8 @@ final class KeyQuestion {
     List<String> partitions =
         Stream.concat(
                 found.histories().stream()
-                    .filter(each -> each.replicas().size() > 1 || ComparisonWords.mayLackRecord(each))
+                    .filter(
+                        each -> each.replicas().size() > 1 || ComparisonWords.mayLackRecord(each))
                     .map(KeyHistory::partition),
                 diagnosis.answers().stream()
                     .map(KeyAnswer::subject)

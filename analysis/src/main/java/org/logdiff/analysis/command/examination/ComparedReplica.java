@@ -1,7 +1,5 @@
 package org.logdiff.analysis.command.examination;
 
-import org.logdiff.analysis.report.VerdictRule;
-import org.logdiff.analysis.report.Verdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,12 +15,13 @@ import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.Location;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
-import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.VerdictRule;
 
 /** What the comparison of a partition says about one of its replicas. */
 public record ComparedReplica(PartitionReport partition, ReplicaSummary replica) {
@@ -102,8 +101,8 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
             && (!isCorrect() || (isCompacted && correctNames().size() == 1));
     return Stream.concat(
             partition.notExamined().stream()
-                .filter(note ->
-                    note.leavesVerdictOpen() && !JUDGED_BY_COMMAND.contains(note.cause()))
+                .filter(
+                    note -> note.leavesVerdictOpen() && !JUDGED_BY_COMMAND.contains(note.cause()))
                 .filter(note ->
                     isUndecided || note.replica() == null || note.replica().equals(replica.name())),
             partition.findings().stream()

@@ -1,14 +1,10 @@
 package org.logdiff.analysis.command.export;
 
-import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
-import org.logdiff.analysis.diagnosis.assess.Lack;
-import org.logdiff.analysis.report.Severity;
-import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
-import java.util.Collection;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +16,11 @@ import org.logdiff.analysis.advice.plan.Origin;
 import org.logdiff.analysis.advice.plan.Replacement;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.command.examination.ComparedReplica;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
+import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
 import org.logdiff.analysis.diagnosis.compare.coverage.LongOutages;
 import org.logdiff.analysis.diagnosis.invariant.Contradiction;
 import org.logdiff.analysis.diagnosis.transaction.survey.CompletedTransactions;
@@ -39,6 +38,7 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.checkpoint.PartitionMetadata;
@@ -263,7 +263,10 @@ public final class GivenReplica implements Closeable {
 
   /** The comparison's notes on a directory that is set aside are about its successor. */
   public List<NotExamined> leftOpenByComparison() {
-    return compared.filter(any -> !isSetAside()).map(own -> own.openNotes(mayBeCompacted())).orElse(List.of());
+    return compared
+        .filter(any -> !isSetAside())
+        .map(own -> own.openNotes(mayBeCompacted()))
+        .orElse(List.of());
   }
 
   /**

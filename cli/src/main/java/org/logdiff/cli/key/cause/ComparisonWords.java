@@ -1,6 +1,5 @@
 package org.logdiff.cli.key.cause;
 
-import org.logdiff.analysis.report.Verdict;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyArgument;
