@@ -94,6 +94,12 @@ final class PartitionSurvey {
         .anyMatch(key -> key.isInUndoneFile && (key.inLog != null || key.isDeletedByUndone));
   }
 
+  /** Whether a record is the one that its key is to get, and is also among the undone ones. */
+  boolean restoresWhatIsUndone(Exported record) {
+    return record.line() == key(record).latestLine
+        && undone.contains(Exported.hash(Exported.nameOf(record.message(), record.offset())));
+  }
+
   boolean hasKeyInBothFiles() {
     return keys.values().stream().anyMatch(key -> key.latestLine > 0 && key.isInUndoneFile);
   }

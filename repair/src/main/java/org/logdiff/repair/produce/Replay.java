@@ -58,6 +58,17 @@ public final class Replay {
             "the two files have no key in common, so the second cannot be an UNDONE_FILE. "
                 + ONE_AT_A_TIME);
       }
+      file.forEach(this::refuseIfUndone);
+    }
+  }
+
+  /** Two exports of one partition share the records of the keys that have not changed. */
+  private void refuseIfUndone(Exported record) {
+    if (surveyOf(record).restoresWhatIsUndone(record)) {
+      throw new Stop(
+          file.place(record.line())
+              + " is in both files, so the second cannot be an UNDONE_FILE. "
+              + ONE_AT_A_TIME);
     }
   }
 

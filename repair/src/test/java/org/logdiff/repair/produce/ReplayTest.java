@@ -93,6 +93,18 @@ class ReplayTest {
   }
 
   @Test
+  void aLaterExportOfThePartitionIsNoUndoneFile() throws Exception {
+    serve("0 a 1", "2 b new");
+    Path monday = file("0 a 1", "1 b old");
+    Path tuesday = file("0 a 1", "2 b new");
+
+    Stop stop = assertThrows(Stop.class, () -> produce(monday, tuesday));
+
+    assertTrue(stop.getMessage().contains("is in both files"), stop.getMessage());
+    assertEquals(2, log.records.size());
+  }
+
+  @Test
   void aNewLeadersRecordIsNewerAlsoAtALowerOffset() throws Exception {
     serve("0 a old", "1 b kept");
     log.leaderEpoch++;
