@@ -338,6 +338,58 @@ class RecordsAccountedForTest {
   }
 
   @Test
+  void withoutTheMetadataLogOneOtherReplicaMayHaveMissedATombstone() throws IOException {
+    Sample sample = Samples.named("lost-tombstone").copyTo(temporary.resolve("copy"));
+    for (Path broker : sample.brokers()) {
+      Files.move(
+          broker.resolve("__cluster_metadata-0"), temporary.resolve("of-" + broker.getFileName()));
+    }
+    Files.write(file(sample.broker("kafka1").resolve(FOO), 0, ".log"), new byte[0]);
+
+    says(
+        salvage(3, sample.broker("kafka1"), "--beside", sample.broker("kafka2").toString()),
+        "no metadata log shows its outages");
+  }
+
+  /** The log is read before its transaction index, and the ABORT comes between the two. */
+  @Test
+  void anAbortAfterTheEndOfARunningBrokersLogIsNoLostMarker() throws IOException {
+    Path logDir =
+        Samples.named("healthy-transactions-tv2")
+            .copyTo(temporary.resolve("copy"))
+            .broker("kafka1");
+    Files.delete(logDir.resolve(".kafka_cleanshutdown"));
+    for (String name : List.of("replication", "recovery-point")) {
+      Files.writeString(logDir.resolve(name + "-offset-checkpoint"), "0\n1\nfoo 0 242\n");
+    }
+    Path log;
+    try (Stream<Path> files = Files.list(logDir.resolve(FOO))) {
+      List<Path> all = files.sorted().toList();
+      log = all.stream().filter(each -> each.toString().endsWith(".log")).toList().getLast();
+      for (Path each : all) {
+        if (each.toString().matches(".*(snapshot|242.timeindex|242.index|epoch-checkpoint)")) {
+          Files.delete(each); // it is of the clean shutdown, and shows the later end
+        }
+      }
+    }
+    // An entry has a version, the producer id, and the first and the last offset.
+    ByteBuffer index =
+        ByteBuffer.wrap(Files.readAllBytes(Path.of(log.toString().replace(".log", ".txnindex"))));
+    long markerOffset = index.getLong(index.limit() - 2 * Long.BYTES);
+    ByteBuffer batches = ByteBuffer.wrap(Files.readAllBytes(log));
+    int end = 0;
+    while (batches.getLong(end) < markerOffset) {
+      end += Long.BYTES + Integer.BYTES + batches.getInt(end + Long.BYTES);
+    }
+    Files.write(log, Arrays.copyOf(batches.array(), end));
+
+    String report = SlimRuns.run("export", logDir, "-p", FOO).err().replaceAll("\\s+", " ");
+
+    says(report, "no COMMIT or ABORT follows it");
+    assertFalse(report.contains("it was still open"), report);
+  }
+
+  @Test
   void aMissingMiddleSegmentOfACompactedLogIsNoSuccess() throws IOException {
     Sample sample = Samples.named("healthy").copyTo(temporary.resolve("copy"));
     Path logDir = sample.broker("kafka2");

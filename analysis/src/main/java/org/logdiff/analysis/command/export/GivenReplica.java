@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.advice.plan.Origin;
 import org.logdiff.analysis.advice.plan.Replacement;
+import org.logdiff.analysis.check.CheckRequest;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.command.examination.ComparedReplica;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
@@ -279,12 +280,12 @@ public final class GivenReplica implements Closeable {
   }
 
   /** Without a second replica, only the metadata log can show that this one may be wrong. */
-  Optional<NotExamined> noteOnOutage() {
+  public Optional<NotExamined> noteOnOutage() {
     return compared.isEmpty() && hadLongOutage()
         ? Optional.of(
             new NotExamined(
                 null,
-                "whether the exported records include deleted keys or aborted records",
+                "whether the records include deleted keys or aborted records",
                 LongOutages.inWords(List.of(replica().nodeId().orElseThrow()))
                     + ". Only the other replicas can tell: give the log dirs of all brokers",
                 false))
@@ -327,11 +328,10 @@ public final class GivenReplica implements Closeable {
   }
 
   /** Without a second replica, only {@code check} can show that this one has lost a marker. */
-  public Optional<NotExamined> noteOnLostMarker(BrokerNames names) {
-    return compared.isPresent() || partition().isEmpty()
+  public Optional<NotExamined> noteOnLostMarker(BrokerNames names) throws IOException {
+    return compared.isPresent()
         ? Optional.empty()
-        : checked(names).stream()
-            .flatMap(log -> log.findings().stream())
+        : findingsOfCheck(names)
             .filter(each -> each.severity() == Severity.ERROR && Lack.of(each).isMarker())
             .findFirst()
             .map(finding ->
@@ -341,6 +341,17 @@ public final class GivenReplica implements Closeable {
                     FindingCertainty.summaryOf(finding)
                         + ". Compare the replicas with logdiff before you use the records",
                     true));
+  }
+
+  private Stream<Finding> findingsOfCheck(BrokerNames names) throws IOException {
+    Path path = found.source().directory();
+    if (partition().isPresent() && replica().view().describe(path).isDirectory()) {
+      return checked(names).stream().flatMap(log -> log.findings().stream());
+    }
+    // No broker serves a single segment, or a directory without a partition's name.
+    CheckRequest alone = CheckRequest.builder().broker(path).config(cluster.config()).build();
+    return Checkup.result(replica().view(), alone, names, progress).report().partitions().stream()
+        .flatMap(each -> each.findings().stream());
   }
 
   /** What {@code check} finds. The first call reads the log once more. */

@@ -71,7 +71,12 @@ public final class LostMarkers {
   boolean mayFollow(TransactionRun run) {
     return !run.holes.isEmpty()
         || (run.gap != null && run.hasEnded && (run.hasRecords || !run.hasNext()))
-        || (run.hasRecords && abortOf(run, run.nextOffset).isPresent());
+        || (run.hasRecords && abortOf(run, Math.min(run.nextOffset, readEnd())).isPresent());
+  }
+
+  /** The index of a running broker can have been read after its log, and list a later ABORT. */
+  private long readEnd() {
+    return given.replica().copy().mayHaveRun() ? given.replica().logEndOffset() : Long.MAX_VALUE;
   }
 
   /**

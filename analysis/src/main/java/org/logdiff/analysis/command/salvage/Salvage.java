@@ -417,6 +417,7 @@ public final class Salvage {
     notes.addAll(draft.doubts);
     notes.addAll(given.segments().contradictions());
     noteTrust(draft);
+    given.noteOnOutage().ifPresent(notes::add);
     draft.outcomes.missingEvidence().ifPresent(notes::add);
     for (long offset : draft.markers.unusedStatements()) {
       notes.add(
@@ -486,13 +487,16 @@ public final class Salvage {
     }
     if (restsOnDonor(draft)) {
       boolean hadOutage = draft.donors.stream().anyMatch(each -> each.given().hadLongOutage());
+      boolean areOutagesKnown = given.metadata().partition(partition).isPresent();
       notes.add(
           new NotExamined(
               null,
               "whether " + donors + " has missed a tombstone or a marker where this one is damaged",
-              (hadOutage ? "it was out of the ISR for long enough, and " : "")
+              (hadOutage
+                      ? "it was out of the ISR for long enough, and "
+                      : areOutagesKnown ? "" : "no metadata log shows its outages, and ")
                   + "the new directory would inherit that; only a third replica after --beside can tell",
-              hadOutage));
+              hadOutage || !areOutagesKnown));
     }
   }
 
