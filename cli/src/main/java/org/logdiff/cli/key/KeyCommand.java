@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.command.key.KeyDiagnosis;
 import org.logdiff.analysis.command.key.KeyInquiry;
 import org.logdiff.analysis.command.key.TopicFacts;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.UnreadFiles;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
@@ -193,13 +194,10 @@ public final class KeyCommand extends ConsoleCommand {
       return refuse(objection);
     }
     KeyForms forms = new KeyForms(decoder);
+    GivenConfig settings = config.given(spec.commandLine(), console.view(), brokers);
     KeyInquiry inquiry =
         new KeyInquiry(
-            console.view(),
-            console.brokerNames(),
-            config.given(spec.commandLine(), console.view(), brokers),
-            forms,
-            System.currentTimeMillis());
+            console.view(), console.brokerNames(), settings, forms, System.currentTimeMillis());
     try {
       return listsMisdirected
           ? listMisdirected(brokers, selection, inquiry)
@@ -207,6 +205,7 @@ public final class KeyCommand extends ConsoleCommand {
               brokers,
               selection,
               filter,
+              settings,
               new KeyQuestion(inquiry, forms, KeyArgument.text(key), selection));
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
@@ -237,6 +236,7 @@ public final class KeyCommand extends ConsoleCommand {
       List<List<Path>> brokers,
       PartitionSelection selection,
       KeyFilter filter,
+      GivenConfig settings,
       KeyQuestion question)
       throws IOException {
     if (!cluster.isGiven(spec.commandLine())) {
@@ -257,6 +257,7 @@ public final class KeyCommand extends ConsoleCommand {
       question.followInFiles(brokers, found);
       KeyDiagnosis diagnosis = question.diagnosis();
       question.compare(console, brokers, found, diagnosis);
+      question.check(console, brokers, found, settings);
       return tell(found, question, diagnosis);
     }
     try (FetchedEvidence fetched = connect(selection, brokers)) {
@@ -390,6 +391,11 @@ public final class KeyCommand extends ConsoleCommand {
             search,
             text -> renderer().render(answers, search, limit, text))
         .and(question.status(answers, search))
+        .and(
+            found.histories().isEmpty()
+                    && diagnosis.topics().stream().anyMatch(each -> !each.unread().isEmpty())
+                ? ExitStatus.UNDETERMINED
+                : ExitStatus.CLEAN)
         .code();
   }
 

@@ -11,6 +11,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
+import org.logdiff.analysis.check.CheckRequest;
+import org.logdiff.analysis.check.CheckedPartition;
+import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.command.key.KeyAnswer;
 import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.command.key.KeyDiagnosis;
@@ -18,6 +21,7 @@ import org.logdiff.analysis.command.key.KeyForm;
 import org.logdiff.analysis.command.key.KeyInquiry;
 import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
@@ -46,6 +50,7 @@ final class KeyQuestion {
   private final Optional<LongerKeys> longer;
   private final Set<String> topicsWithKey = new HashSet<>();
   private Map<String, Assessment> compared = Map.of();
+  private List<CheckedPartition> checked = List.of();
 
   /**
    * @param typed the key, if it was given as text
@@ -106,13 +111,37 @@ final class KeyQuestion {
     }
   }
 
-  /** What the comparison has left open in the partitions that have the key. */
+  /** A replica that has the key and cannot be compared with another one is checked by itself. */
+  void check(Console console, List<List<Path>> brokers, KeySearch found, GivenConfig config) {
+    CheckRequest.Builder request = CheckRequest.builder().config(config);
+    List<String> alone =
+        found.histories().stream()
+            .filter(each -> each.replicas().size() == 1)
+            .map(KeyHistory::partition)
+            .distinct()
+            .toList();
+    if (alone.isEmpty()) {
+      return;
+    }
+    brokers.forEach(each -> request.broker(each.toArray(Path[]::new)));
+    alone.forEach(request::partition);
+    try (ProgressLine progress = console.progress()) {
+      checked =
+          Checkup.result(console.view(), request.build(), console.brokerNames(), progress)
+              .report()
+              .partitions();
+    }
+  }
+
+  /** What the comparison or the check has left open in the partitions that have the key. */
   List<String> doubts(KeySearch found) {
-    return found.histories().stream()
-        .map(KeyHistory::partition)
-        .distinct()
-        .flatMap(partition -> assessment(partition).stream())
-        .flatMap(partition -> ComparisonWords.doubtAbout(partition).stream())
+    return Stream.concat(
+            found.histories().stream()
+                .map(KeyHistory::partition)
+                .distinct()
+                .flatMap(partition -> assessment(partition).stream())
+                .flatMap(partition -> ComparisonWords.doubtAbout(partition).stream()),
+            checked.stream().flatMap(each -> ComparisonWords.doubtAbout(each).stream()))
         .toList();
   }
 

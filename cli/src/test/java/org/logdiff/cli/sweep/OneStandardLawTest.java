@@ -125,6 +125,8 @@ class OneStandardLawTest {
       Run export = run("export", broker, "-p", "foo-0", "--out", folder.resolve(runs + ".jsonl"));
       if (check.status() == 1 && check.text().contains("marker")) {
         assertNotEquals(0, export.status(), export::text);
+        Run key = run("key", "/./", broker, "-p", "foo-0");
+        assertNotEquals(0, key.status(), key::text);
       } else if (check.status() == 0) {
         assertFalse(export.text().contains("which records were committed"), export::text);
       }

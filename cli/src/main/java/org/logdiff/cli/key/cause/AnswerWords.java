@@ -391,6 +391,10 @@ public final class AnswerWords {
         "If the key was deleted, that tombstone has been removed from the log without deleting this value. It was aborted, was written before this value, or had other key bytes"
             + (topic.counts().now() > 1 ? " or another partition." : "."));
     TopicFacts.Searched log = topic.partition(subject.partition());
+    if (log.replicas() == 1 && log.lastExpiredGap() > subject.value().orElseThrow().offset()) {
+      answer.detail(
+          "Or this replica has missed the tombstone during an outage. Only another replica can show that.");
+    }
     if (log.skipping() != Chance.RULED_OUT
         && log.lastExpiredGap() > subject.value().orElseThrow().offset()) {
       answer.detail(

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.words.Command;
+import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
@@ -19,6 +20,7 @@ import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
@@ -58,6 +60,22 @@ public final class ComparisonWords {
             "The comparison of %s is undetermined, so a fault may hide there. Compare the replicas with logdiff to see why"
                 .formatted(Shown.partition(partition.partition())))
         .filter(_ -> partition.isCompared() && partition.facts().verdict() == Verdict.UNDETERMINED);
+  }
+
+  /** Empty unless the check of the only given replica has an error, or leaves something open. */
+  public static Optional<String> doubtAbout(CheckedPartition checked) {
+    return checked.findings().stream()
+        .filter(each -> each.severity() == Severity.ERROR)
+        .map(FindingCertainty::summaryOf)
+        .findFirst()
+        .or(() ->
+            checked.notExamined().stream()
+                .filter(NotExamined::leavesVerdictOpen)
+                .map(each -> each.what() + ": " + each.why())
+                .findFirst())
+        .map(why ->
+            "The answer may be wrong, because logdiff check finds this in %s: %s"
+                .formatted(Shown.partition(checked.partition()), why));
   }
 
   /**
@@ -261,7 +279,11 @@ public final class ComparisonWords {
                     && concerns(placed.finding(), history))
             .limit(FindingGroup.FEW)
             .toList();
-    List<String> wrong = partition.names(ReplicaState.WRONG);
+    // A damaged replica is wrong too, but that does not say which replica is right about a key.
+    List<String> wrong =
+        partition.facts().verdict() == Verdict.INCONSISTENT
+            ? partition.names(ReplicaState.WRONG)
+            : List.of();
     if (losses.isEmpty() && (wrong.isEmpty() || !differs(answer))) {
       if (partition.facts().verdict() == Verdict.INCONSISTENT
           && history.endsAlike()
