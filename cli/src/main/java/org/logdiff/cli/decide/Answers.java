@@ -161,7 +161,7 @@ public final class Answers {
   private void noteListOf(String topic, TextFile file) throws BadInput {
     if (!topics.contains(topic) || decisions.saved().size() == 0) {
       throw new BadInput(
-          "%s cannot be used, because no key of %s is to be decided. Correct the topic, or leave that list out."
+          "%s cannot be used, because no key of %s is to be decided. If the repair may be done already, run this again without that list. Otherwise correct the topic."
               .formatted(file.path(), topic));
     } else if (!listedTopics.add(topic)) {
       throw new BadInput(
