@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -85,38 +84,17 @@ class CleanerTableTest {
   }
 
   @Test
-  void theShellAndThePageShowTheSameTable() {
+  void theShellShowsTheSameTable() {
     String text = run(1, "clean " + LOST);
     // The hints of the shell name its own commands.
     String inShell = run(1, "shell " + LOST + " -p foo-0 -c clean");
     assertEquals(table(text), table(inShell));
     String why = run(0, "shell " + LOST + " -p foo-0 -c", "why 1");
     assertTrue(inShell.startsWith(why.substring(0, why.indexOf("The comparison")).strip()), why);
-    String section = section(run(1, LOST + " --report -"));
-    assertEquals(
-        words(text.substring(0, text.indexOf("The verdict")).replace(" (kafka2)", "")),
-        words(section.replaceAll("<[^>]+>", " ").replace("&#39;", "'")));
   }
 
   private static String table(String text) {
     return text.substring(text.indexOf("  record  "), text.indexOf("The files do not confirm"));
-  }
-
-  private static String section(String page) {
-    int start = page.indexOf("<h3>", page.indexOf("<section class=\"cleaners\">"));
-    return page.substring(start, page.indexOf("</section>", start));
-  }
-
-  private static List<String> words(String text) {
-    return Stream.of(text.strip().split("\\s+", -1)).sorted().toList();
-  }
-
-  @Test
-  void aRedactedPageHasTheTableWithoutNames() throws IOException {
-    Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef");
-    String section = section(run(1, LOST + " --report - --redact-topics --redact " + secret));
-    assertHas("Kept for ever", section);
-    assertFalse(section.matches("(?s).*(foo|kafka\\d).*"), section);
   }
 
   @Test

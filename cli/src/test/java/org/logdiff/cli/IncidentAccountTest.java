@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.cli.OldCluster.assertSays;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -100,6 +102,59 @@ class IncidentAccountTest {
     assertSays(
         new OldCluster(folder).with(STUCK, "carts", 2).with(PROVEN_TOMBSTONE, "users", 2).screen(),
         "Consumers are stuck now in carts-0, and affected in 1 more.");
+  }
+
+  private OldCluster provenLosses() throws IOException {
+    return new OldCluster(folder)
+        .with("lost-abort-marker-tv2-killed", "payments", 2)
+        .with(STUCK, "carts", 2)
+        .with(PROVEN_TOMBSTONE, "invoices", 2)
+        .with(PROVEN_TOMBSTONE, "users", 1);
+  }
+
+  @Test
+  void whatConsumersGetComesBeforeTheCauseAndEachLossHasOneCount() throws IOException {
+    String screen = provenLosses().screen(ONLY_LEADERS_ARE_READ);
+    String words = screen.replaceAll("\\s+", " ");
+
+    assertSays(
+        screen,
+        "wrong outcome in payments-0",
+        "missed 2 tombstones",
+        "save the keys",
+        "--plan-script carries it out");
+    int effect = words.indexOf("Most likely, consumers see deleted keys again in invoices-0.");
+    assertTrue(0 <= effect && effect < words.indexOf("differs from"), screen);
+    assertFalse(KEYS.matcher(screen).find(), screen);
+  }
+
+  @Test
+  void aWrittenScriptSaysHowToRunIt() {
+    Path script = folder.resolve("plan.sh");
+    String sample = "samples/captured/lost-tombstone";
+
+    assertSays(
+        SlimRuns.run(sample, "--plan-script", script).err(),
+        "bash " + script + " HOST:PORT",
+        "bash " + script + " --execute HOST:PORT");
+    assertEquals("", SlimRuns.run(sample, "--plan-script", script, "--quiet").err());
+  }
+
+  @Test
+  void theIncidentReportHasTheEffectTheTimeLineAndTheCause() throws IOException {
+    Path page = folder.resolve("page.html");
+    Path document = folder.resolve("incident.json");
+    SlimRuns.run("samples/captured/lost-tombstone", "--report", page, "--incident", document);
+    JsonNode incident = new ObjectMapper().readTree(document.toFile());
+
+    assertEquals("keys-back", incident.at("/effects/0/effect").asText());
+    assertEquals("billing", incident.at("/effects/0/groups/0/group").asText());
+    assertEquals("Broker 2 leaves the ISR.", incident.at("/timeline/0/summary").asText());
+    // The sample's outage lasts from 21:41:21 to 21:41:27.
+    assertEquals(6_000, incident.at("/causes/0/outageMs").asLong(), 1_000);
+    for (String text : List.of(incident.at("/causes/0/summary").asText(), Files.readString(page))) {
+      assertSays(text, "out of the ISR for ", "delete.retention.ms", "(set for the topic) in foo");
+    }
   }
 
   @Test

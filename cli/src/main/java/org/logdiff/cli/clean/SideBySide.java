@@ -105,7 +105,7 @@ record SideBySide(
         found.isPresent() ? found.get() : rows.offsets().map(records::at).orElse(Map.of());
     CleanerTable table;
     try (ProgressLine progress = console.progress()) {
-      table = tables.of(partition, partition, rows, progress);
+      table = tables.of(partition, rows, progress);
     } catch (IOException e) {
       console.complain(Unreadable.why(e));
       return ExitStatus.NOT_DONE;

@@ -25,7 +25,6 @@ import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.command.VersionText;
@@ -402,8 +401,6 @@ public final class CompareCommand extends ConsoleCommand {
     evidence.unrevealed(finished.report(), keys).ifPresent(console::complain);
     Redaction redaction = privacy.redaction().numbering(console.view(), request.directories());
     Result<ComparisonReport> shown = recipe.redacted(console.view(), finished, redaction);
-    Function<String, PartitionReport> originals =
-        PageCleaners.originals(finished.report(), shown.report());
     if (remembered.isPresent()) {
       shown =
           Results.revised(
@@ -413,7 +410,7 @@ public final class CompareCommand extends ConsoleCommand {
     }
     ExitStatus status =
         ExitStatus.of(shown.report())
-            .and(write(recipe, redaction, shown, originals, remembered, keys, start, detail))
+            .and(write(recipe, redaction, shown, remembered, keys, start, detail))
             .and(checkChosen(shown.report()));
     if (!output.wantsJson()) {
       return status.code();
@@ -502,7 +499,6 @@ public final class CompareCommand extends ConsoleCommand {
       ReportRecipe recipe,
       Redaction redaction,
       Result<ComparisonReport> shown,
-      Function<String, PartitionReport> originals,
       Optional<ShownState> remembered,
       KeyDisclosure keys,
       Instant start,
@@ -540,18 +536,14 @@ public final class CompareCommand extends ConsoleCommand {
                         .provingAll(showsAll || !chosenFindings.isEmpty())
                         .numberedAsIn(shown)
                         .with(console.printable().inputs())
-                        .with(
-                            PageCleaners.read(
-                                console,
-                                recipe.request(),
-                                chosen.report(),
-                                originals,
-                                keys,
-                                start.toEpochMilli()))
                         .render(chosen, page),
                 () -> RemedyScript.of(shown, origin),
                 () -> PlanScript.of(shown.plan(), origin, keys.decoder()))
             && written;
+    // The steps of a plan write scripts with --quiet, and say themselves how to run those.
+    if (allWritten && detail != TextLength.QUIET && !shown.plan().steps().isEmpty()) {
+      pages.tellHowToRun(console);
+    }
     allWritten &=
         pages.writeKeys(
             console,

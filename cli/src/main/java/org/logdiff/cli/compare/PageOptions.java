@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
@@ -238,5 +239,16 @@ public final class PageOptions {
     return ScriptFile.write("--plan-script", planScript, console, plan)
         && isRemedyWritten
         && isPageWritten;
+  }
+
+  /** Says how to run the script of the plan, if that is in a file. */
+  void tellHowToRun(Console console) {
+    if (planScript != null && OutputFile.at(planScript).isStored()) {
+      String start = "bash " + PosixShell.word(planScript);
+      console.advise(
+          "See what the script would change: " + start + " HOST:PORT [CLIENT.PROPERTIES]");
+      console.advise(
+          "Then carry out the plan: " + start + " --execute HOST:PORT [CLIENT.PROPERTIES]");
+    }
   }
 }

@@ -13,7 +13,6 @@ import org.logdiff.analysis.diagnosis.compare.evidence.ExhibitReader;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.cli.compare.Excerpt;
-import org.logdiff.cli.compare.PageCleaners;
 import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.compare.html.HtmlReport;
 import org.logdiff.cli.compare.json.JsonRenderer;
@@ -112,14 +111,6 @@ final class SessionExportCommand extends SessionCommand {
               .provingAll(!chosen.isEmpty())
               .numberedAsIn(whole.getValue())
               .with(session().printableForFindings().inputs())
-              .with(
-                  PageCleaners.read(
-                      session().console(),
-                      whole.getKey().request(),
-                      result.report(),
-                      PageCleaners.originals(result.report(), result.report()),
-                      session().settings().keys(),
-                      session().settings().atMs()))
               .render(result, notes, out);
         } else if (isSummary) {
           summary(result, notes, out);

@@ -100,7 +100,7 @@ final class WhyCommand extends ShowingCommand {
     TableRequest rows = TableRequest.examples(session().settings().atMs()).only(List.of(asked));
     CleanerTable table;
     try (ProgressLine progress = session().console().progress()) {
-      table = tables.of(listed, listed, rows, progress);
+      table = tables.of(listed, rows, progress);
     }
     text.table(
         CleanerGrid.of(

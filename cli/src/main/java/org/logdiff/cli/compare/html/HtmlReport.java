@@ -49,7 +49,6 @@ public final class HtmlReport {
   private boolean provesAll;
   private Result<ComparisonReport> whole;
   private GivenInputs inputs = GivenInputs.UNKNOWN;
-  private CleanerSection cleaners = CleanerSection.NONE;
   private final BrokerNames brokerNames;
 
   public HtmlReport(ToolJson tool, RunJson run, KeyDisclosure keys, BrokerNames brokerNames) {
@@ -68,12 +67,6 @@ public final class HtmlReport {
   /** Lets the findings of an excerpt keep the numbers that they have in the whole result. */
   public HtmlReport numberedAsIn(Result<ComparisonReport> all) {
     whole = all;
-    return this;
-  }
-
-  /** Adds the decisions of the brokers' cleaners. */
-  public HtmlReport with(CleanerSection section) {
-    cleaners = section;
     return this;
   }
 
@@ -124,11 +117,11 @@ public final class HtmlReport {
             sections == 0 ? null : ordered.get(0),
             findings,
             result.plan());
+    HistorySection.write(html, comparison.history());
     NotesSection.write(html, notes);
     table(html, comparison.table(), reports(ordered.subList(0, sections)));
     FindingArticle article = new FindingArticle(html, keyLine, new ExhibitItem(html, keys));
     findings.write(html, article, keyLine);
-    cleaners.write(html);
     sections(html, ordered.subList(0, sections), article, findings);
     overview(html, reports(ordered), sections);
     html.begin("section");

@@ -11,10 +11,12 @@ import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.plan.Target;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
+import org.logdiff.cli.compare.summary.ConsumerEffect;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.Names;
@@ -35,6 +37,9 @@ public record IncidentJson(
     @JsonProperty("isRedacted") boolean isRedacted,
     String verdict,
     long replicasNotCompared,
+    List<EffectJson> effects,
+    List<EventJson> timeline,
+    List<CauseJson> causes,
     List<LossJson> losses,
     List<ActionJson> plan,
     List<ComparedJson> partitions,
@@ -44,6 +49,31 @@ public record IncidentJson(
     @JsonInclude(JsonInclude.Include.NON_NULL) SessionJson session,
     @JsonInclude(JsonInclude.Include.NON_NULL) StateSummaryJson state) {
   public static final String SCHEMA = "logdiff-incident/1";
+
+  record EffectJson(
+      String effect,
+      List<String> partitions,
+      String affectedNow,
+      List<GroupJson> groups,
+      String summary) {
+    static EffectJson of(ConsumerEffect effect) {
+      return new EffectJson(
+          Names.hyphenated(effect.symptom()),
+          effect.partitions(),
+          LossFactsJson.affectedNow(effect.present()),
+          effect.readers().stream()
+              .map(each -> new GroupJson(each.group(), Names.hyphenated(each.standing())))
+              .distinct()
+              .toList(),
+          effect.inWords());
+    }
+  }
+
+  record GroupJson(String group, String standing) {}
+
+  record EventJson(String at, String summary) {}
+
+  record CauseJson(@BrokerName String replica, Long outageMs, String summary) {}
 
   record ActionJson(
       String type,
@@ -120,6 +150,14 @@ public record IncidentJson(
         keys.salt().isPresent(),
         Names.of(report.verdict()),
         report.replicasNotCompared(),
+        summary.effects().stream().map(EffectJson::of).toList(),
+        summary.history().timeline().stream()
+            .map(each -> new EventJson(Times.of(each.atMs()), each.sentence()))
+            .toList(),
+        summary.history().causes().stream()
+            .map(each ->
+                new CauseJson(each.broker(), each.outageMs().orElse(null), each.sentences()))
+            .toList(),
         summary.gravestFirst().stream()
             .map(PartitionSummary::report)
             .flatMap(each ->

@@ -15,6 +15,7 @@ import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.PlacedFinding;
+import org.logdiff.cli.output.text.Present;
 
 /** A {@link Loss} as both JSON documents have it, with all that a ticket asks for. */
 record LossFactsJson(
@@ -41,16 +42,20 @@ record LossFactsJson(
     }
   }
 
+  static String affectedNow(Present present) {
+    return switch (present) {
+      case STUCK, AFFECTED -> "yes";
+      case PROBABLY_AFFECTED -> "probably";
+      case PERHAPS_AFFECTED -> "unknown";
+      case NOT_AFFECTED -> "no";
+    };
+  }
+
   record ConsumersJson(
       String affectedNow, String effect, String leaderSince, String firstLeaderAt, String asOf) {
     static ConsumersJson of(Loss loss) {
       return new ConsumersJson(
-          switch (loss.present()) {
-            case STUCK, AFFECTED -> "yes";
-            case PROBABLY_AFFECTED -> "probably";
-            case PERHAPS_AFFECTED -> "unknown";
-            case NOT_AFFECTED -> "no";
-          },
+          LossFactsJson.affectedNow(loss.present()),
           new LossWords(loss, null).effect(),
           loss.leaderSinceMs().map(Times::of).orElse(null),
           loss.firstLedMs().map(Times::of).orElse(null),

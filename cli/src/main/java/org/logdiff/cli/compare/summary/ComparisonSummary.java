@@ -1,8 +1,10 @@
 package org.logdiff.cli.compare.summary;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +19,7 @@ import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionReport;
@@ -36,11 +39,14 @@ import org.logdiff.cli.output.text.QuorumLines;
 import org.logdiff.cli.output.text.Room;
 import org.logdiff.cli.output.text.Summary;
 import org.logdiff.cli.output.text.Summary.Paragraph;
+import org.logdiff.cli.output.text.Symptom;
 import org.logdiff.live.state.StateSummary;
 
 /** A comparison in sentences: its first screen, and a summary of each partition. */
 public final class ComparisonSummary {
   private static final int MOST_IMPACTS = 3;
+  private static final int MOST_EFFECTS = 4;
+  private static final int MOST_EFFECTS_BY_TOPIC = 20;
 
   private static final String OTHER_PARTITIONS =
       "A start concerns the whole broker, so the plan also covers faults of other partitions."
@@ -174,7 +180,7 @@ public final class ComparisonSummary {
         ? screen(
             causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()),
             Optional.empty(),
-            true)
+            TextLength.PLAN)
         : screen(keys, TextLength.PLAN);
   }
 
@@ -186,7 +192,32 @@ public final class ComparisonSummary {
             ? causes.paragraphs(namesPartitions, isConsequenceTold)
             : causes.paragraphsBelowRows(namesPartitions, isConsequenceTold),
         impacts(keys, mostImpacts(detail), detail == TextLength.VERBOSE),
-        detail != TextLength.SUMMARY);
+        detail);
+  }
+
+  /** What consumers get in each topic, and which groups that concerns. */
+  public List<ConsumerEffect> effects() {
+    return ConsumerEffect.of(causes.losses(), unwell, true);
+  }
+
+  public IncidentHistory history() {
+    return new IncidentHistory(causes.losses());
+  }
+
+  /** A screen has each symptom once: where it holds now, or else where an election brings it. */
+  private List<ConsumerEffect> effects(TextLength detail) {
+    if (!causes.sumsUpPartitions()) {
+      return List.of(); // the rows have them
+    }
+    if (detail == TextLength.VERBOSE) {
+      return effects().stream().limit(MOST_EFFECTS_BY_TOPIC).toList();
+    }
+    Set<Symptom> told = EnumSet.noneOf(Symptom.class);
+    return ConsumerEffect.of(causes.losses(), unwell, false).stream()
+        .filter(each -> told.add(each.symptom()))
+        .filter(each -> !causes.room().isTight() || each.isToldNowhereElse())
+        .limit(causes.room() == Room.LEAST ? MOST_EFFECTS / 2 : MOST_EFFECTS)
+        .toList();
   }
 
   /**
@@ -214,10 +245,22 @@ public final class ComparisonSummary {
         : 1;
   }
 
-  private Summary screen(List<Paragraph> ofCauses, Optional<Paragraph> impacts, boolean hasPast) {
-    List<Paragraph> paragraphs = new ArrayList<>(ofCauses);
+  private Summary screen(List<Paragraph> ofCauses, Optional<Paragraph> impacts, TextLength detail) {
+    boolean hasPast = detail != TextLength.SUMMARY;
+    List<ConsumerEffect> effects = effects(detail);
+    List<Paragraph> paragraphs = new ArrayList<>();
+    if (!effects.isEmpty()) {
+      List<String> points = effects.stream().map(ConsumerEffect::inWords).toList();
+      paragraphs.add(
+          causes.room() == Room.AMPLE && points.size() > 1
+              ? new Paragraph(Style.PLAIN, "", points)
+              : new Paragraph(String.join(" ", points)));
+    }
+    paragraphs.addAll(ofCauses);
+    Set<GroupStanding> told = Collections.newSetFromMap(new IdentityHashMap<>());
+    effects.forEach(each -> told.addAll(each.readers()));
     FollowerLines.advice(causes.findings()).map(Paragraph::new).ifPresent(paragraphs::add);
-    ReaderLines.inShort(unwell, causes.room()).map(Paragraph::new).ifPresent(paragraphs::add);
+    ReaderLines.inShort(unwell, causes.room(), told).map(Paragraph::new).ifPresent(paragraphs::add);
     impacts.ifPresent(paragraphs::add);
     // A file that shows the reason of a loss can spare the question about the keys.
     boolean mayAvoidQuestion =
@@ -228,6 +271,7 @@ public final class ComparisonSummary {
             brokerLogs(),
             premises(),
             causes.account().filter(any -> hasPast).flatMap(IncidentAccount::times),
+            MoreEvidence.controller(causes.findings()),
             MoreEvidence.about(
                 hasPast
                         || (causes.account().isEmpty()

@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.WrittenTimes;
@@ -22,6 +24,26 @@ final class MoreEvidence {
     return Stream.of(coordinatorLog(losses), history(losses).filter(any -> hasPast))
         .flatMap(Optional::stream)
         .reduce((one, other) -> one + " " + other);
+  }
+
+  /** Only the controller serves the metadata log, which shows the outages of a running cluster. */
+  static Optional<String> controller(List<PlacedFinding> findings) {
+    return findings.stream()
+        .filter(each -> each.finding().severity() == Severity.ERROR)
+        .filter(each -> KindMeaning.asksWhoIsCorrect(each.finding()))
+        .map(PlacedFinding::assessment)
+        .filter(each -> each.isFetched() && lacksMetadataLog(each))
+        .filter(each -> each.correct().isEmpty() || each.silence().exists())
+        .findFirst()
+        .map(_ ->
+            "The controller's log may prove which broker is wrong: add --bootstrap-controller.");
+  }
+
+  private static boolean lacksMetadataLog(Assessment partition) {
+    return partition.facts().comparison().coverage().unknown().stream()
+        .anyMatch(each ->
+            each.kind().equals(EvidenceKind.METADATA.id())
+                && each.replicas().size() == partition.replicas().size());
   }
 
   private static Optional<String> coordinatorLog(List<PlacedFinding> losses) {
@@ -67,12 +89,7 @@ final class MoreEvidence {
             .narrowest()
             .map(first -> " that reach back to " + Times.readable(first.fromMs()) + ".")
             .orElse(" that cover it.");
-    boolean mayHaveMetadataLog =
-        partition.facts().comparison().coverage().unknown().stream()
-            .anyMatch(each ->
-                each.kind().equals(EvidenceKind.METADATA.id())
-                    && each.replicas().size() == partition.replicas().size());
-    if (!mayHaveMetadataLog) {
+    if (!lacksMetadataLog(partition)) {
       return "To see when the outage was, add --broker-logs" + period;
     }
     return "To see when the outage was, add "

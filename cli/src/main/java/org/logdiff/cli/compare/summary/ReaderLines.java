@@ -1,11 +1,14 @@
 package org.logdiff.cli.compare.summary;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
@@ -44,19 +47,24 @@ public final class ReaderLines {
 
   /**
    * Of a whole run, in a sentence or two; empty if no group is known to have committed an offset.
+   *
+   * @param told the standings that other sentences have
    */
-  static Optional<String> inShort(List<PartitionReport> partitions, Room room) {
+  static Optional<String> inShort(
+      List<PartitionReport> partitions, Room room, Set<GroupStanding> told) {
     Map<String, GroupStanding.Standing> gravest = new TreeMap<>();
     boolean isKnown = false;
     for (PartitionReport partition : partitions) {
       List<GroupStanding> readers = partition.background().readers();
       if (readers != null && !partition.findings().isEmpty()) {
         isKnown |= !readers.isEmpty();
-        readers.forEach(reader ->
-            gravest.merge(
-                reader.group(),
-                reader.standing(),
-                (one, other) -> one.compareTo(other) <= 0 ? one : other));
+        readers.stream()
+            .filter(reader -> !told.contains(reader))
+            .forEach(reader ->
+                gravest.merge(
+                    reader.group(),
+                    reader.standing(),
+                    (one, other) -> one.compareTo(other) <= 0 ? one : other));
       }
     }
     Map<GroupStanding.Standing, List<String>> groups = new EnumMap<>(GroupStanding.Standing.class);
@@ -66,7 +74,7 @@ public final class ReaderLines {
     groups.remove(GroupStanding.Standing.NOT_YET);
     Optional<String> unread = unreadBeginnings(partitions);
     if (groups.isEmpty() && unread.isEmpty()) {
-      return isKnown && room == Room.AMPLE
+      return isKnown && told.isEmpty() && room == Room.AMPLE
           ? Optional.of("No group's committed offset shows that it read wrong data.")
           : Optional.empty();
     }
@@ -103,20 +111,59 @@ public final class ReaderLines {
 
   private static String sentence(
       GroupStanding.Standing standing, List<String> groups, List<PartitionReport> partitions) {
+    return sentence(
+        standing,
+        groups,
+        partitions.size() == 1 ? "" : " in " + where(partitions, standing),
+        isProvenRead(partitions),
+        partitions.stream().mapToLong(each -> FurtherKeys.count(each.findings())).sum() == 1);
+  }
+
+  /**
+   * Sentences about the readers of one effect, each after a space.
+   *
+   * @param isStuck whether the leader's last stable offset is stuck now
+   */
+  static String about(List<GroupStanding> readers, boolean isProven, boolean isStuck) {
+    List<String> stuck =
+        readers.stream()
+            .filter(each -> isStuck && each.lag() != null && each.lag().toLastStableOffset() == 0)
+            .map(GroupStanding::group)
+            .distinct()
+            .sorted()
+            .toList();
+    Map<GroupStanding.Standing, List<String>> groups = new EnumMap<>(GroupStanding.Standing.class);
+    Set<String> named = new HashSet<>(stuck);
+    readers.stream()
+        .sorted(Comparator.comparing(GroupStanding::standing).thenComparing(GroupStanding::group))
+        .filter(each -> named.add(each.group()))
+        .forEach(each ->
+            groups.computeIfAbsent(each.standing(), _ -> new ArrayList<>()).add(each.group()));
+    StringBuilder words = new StringBuilder();
+    if (!stuck.isEmpty()) {
+      words.append(
+          (stuck.size() == 1 ? " Group %s is" : " Groups %s are")
+                  .formatted(Words.some(stuck, GROUPS_IN_SHORT))
+              + " stuck there.");
+    }
+    groups.forEach(
+        (standing, own) -> words.append(" ").append(sentence(standing, own, "", isProven, false)));
+    return words.toString();
+  }
+
+  private static String sentence(
+      GroupStanding.Standing standing,
+      List<String> groups,
+      String where,
+      boolean isProven,
+      boolean isOneKey) {
     String has = groups.size() == 1 ? " has" : " have";
-    String where = partitions.size() == 1 ? "" : " in " + where(partitions, standing);
-    boolean isOneKey =
-        partitions.stream().mapToLong(each -> FurtherKeys.count(each.findings())).sum() == 1;
     return (groups.size() == 1 ? "Group " : "Groups ")
         + Words.some(groups, GROUPS_IN_SHORT)
         + switch (standing) {
           case AHEAD_OF_LOG -> has + " read records" + where + " that are now lost.";
           case HAS_READ ->
-              has
-                  + (isProvenRead(partitions) ? " already" : " probably")
-                  + " read wrong data"
-                  + where
-                  + ".";
+              has + (isProven ? " already" : " probably") + " read wrong data" + where + ".";
           case MAY_HAVE_READ -> " may have read wrong data" + where + ".";
           case MAY_MISS_TOMBSTONE ->
               isOneKey

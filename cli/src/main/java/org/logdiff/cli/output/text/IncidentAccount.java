@@ -170,11 +170,13 @@ public final class IncidentAccount {
    */
   Paragraph paragraph(boolean namesPartitions, Room room, boolean isBelowRows) {
     List<String> keys =
-        room == Room.LEAST && sumsUpPartitions()
-            ? keysInShort()
-            : new DifferingKeyLines(partitions, this::subject)
-                .sentences(
-                    room.isTight() ? 1 : MOST_KEY_LINES, sumsUpPartitions() || namesPartitions);
+        sumsUpPartitions() && isProven()
+            ? List.of() // the count of the losses is the only one
+            : room == Room.LEAST && sumsUpPartitions()
+                ? keysInShort()
+                : new DifferingKeyLines(partitions, this::subject)
+                    .sentences(
+                        room.isTight() ? 1 : MOST_KEY_LINES, sumsUpPartitions() || namesPartitions);
     List<String> points = new ArrayList<>(isBelowRows ? List.of() : cause.provenMarkers());
     if (!isBelowRows
         || (!doRowsCountAllKeys()

@@ -97,6 +97,23 @@ public final class OutageTimes {
             + (possible.isEmpty() ? "" : ", and possibly " + String.join(" or ", possible)));
   }
 
+  /** From the first ISR that the broker has left to the last that it has joined again. */
+  public record Outage(long fromMs, long untilMs) {}
+
+  /**
+   * Empty unless one outage is the only possible cause of all findings, and both ends are known.
+   */
+  public static Optional<Outage> only(List<Finding> findings) {
+    List<Span> spans = merged(findings.stream().flatMap(each -> spans(each).stream()).toList());
+    return spans.stream()
+        .filter(_ -> spans.size() == 1)
+        .filter(_ -> findings.stream().noneMatch(each -> each.detail().outage().mayBeOther()))
+        .filter(span -> span.isCause && !span.mayBeEarlier && !span.mayBeLater)
+        .filter(span -> span.untilMs != Long.MAX_VALUE)
+        .map(span -> new Outage(span.fromMs, span.untilMs))
+        .findFirst();
+  }
+
   private static List<Span> spans(Finding finding) {
     List<TimelineEntry> outages =
         finding.timeline().stream().filter(TimelineEntry::isAbsence).toList();

@@ -143,7 +143,7 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
   }
 
   /** Whether the effect holds only under the most likely cause. A stuck LSO is in the files. */
-  boolean isEffectOnlyProbable() {
+  public boolean isEffectOnlyProbable() {
     return finding.certainty() != FindingCertainty.PROVEN && Symptom.of(finding) != Symptom.STUCK;
   }
 }

@@ -26,6 +26,10 @@ import org.logdiff.cli.console.TextLength;
 public final class PlanSection {
   private static final int INDENT = 2;
   private static final int MOST_COMMANDS = 2;
+  private static final String BY_HAND =
+      "What to do, in order (--plan adds the checks and commands)";
+  private static final String BY_SCRIPT =
+      "What to do, in order (--plan-script carries it out; --plan has the commands)";
   private static final String OTHER_WAYS = "Other ways";
 
   private final Page page;
@@ -43,12 +47,12 @@ public final class PlanSection {
 
   /** Nothing if there is nothing to do. */
   public void render(Plan plan, TextLength detail) throws IOException {
-    render(plan, lines(plan, detail), detail, Room.AMPLE);
+    render(plan, lines(plan, detail), detail, Room.AMPLE, BY_HAND);
   }
 
   /** The same for only so many of the steps. */
   public void renderFirst(int count, Plan plan, TextLength detail) throws IOException {
-    render(plan, lines(plan.steps().subList(0, count), detail), detail, Room.AMPLE);
+    render(plan, lines(plan.steps().subList(0, count), detail), detail, Room.AMPLE, BY_HAND);
   }
 
   /** The titles of the steps that are printed. */
@@ -64,7 +68,15 @@ public final class PlanSection {
     };
   }
 
-  void render(Plan plan, List<PlanOutline.Line> lines, TextLength detail, Room room)
+  /** For several partitions, the script takes far fewer commands than the way by hand. */
+  void render(Plan plan, List<PlanOutline.Line> lines, TextLength detail, Causes causes)
+      throws IOException {
+    boolean offersScript = causes.sumsUpPartitions() && !page.isAtPrompt();
+    render(plan, lines, detail, causes.room(), offersScript ? BY_SCRIPT : BY_HAND);
+  }
+
+  private void render(
+      Plan plan, List<PlanOutline.Line> lines, TextLength detail, Room room, String heading)
       throws IOException {
     boolean isFull = detail != TextLength.SUMMARY;
     if (lines.isEmpty()) {
@@ -75,10 +87,7 @@ public final class PlanSection {
     if (beforeStart.isEmpty() || !room.isTight()) {
       page.blank();
     }
-    page.heading(
-        INDENT,
-        Style.STRONG,
-        isFull ? "What to do" : "What to do, in order (--plan adds the checks and commands)");
+    page.heading(INDENT, Style.STRONG, isFull ? "What to do" : heading);
     List<Plan.Step> steps = lines.stream().map(PlanOutline.Line::step).toList();
     List<PlanPath.Contingency> contingencies = isFull ? PlanPath.contingencies(steps) : List.of();
     if (isFull) {

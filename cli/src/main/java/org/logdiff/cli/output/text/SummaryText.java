@@ -78,7 +78,7 @@ public final class SummaryText {
     Causes causes = summary.causes();
     if ((causes.account().isPresent() || (causes.room() != Room.AMPLE && causes.errors() > 0))
         && detail != TextLength.QUIET) {
-      new PlanSection(page, askedKeys).render(plan, steps, detail, causes.room());
+      new PlanSection(page, askedKeys).render(plan, steps, detail, causes);
       shortFoot(summary, tip);
       return;
     }
@@ -87,7 +87,7 @@ public final class SummaryText {
     if (detail != TextLength.QUIET && causes.room() == Room.AMPLE && pictured.isPresent()) {
       new PictureDrawing(page).renderSmall(pictured.get(), causes.isInOnePartition());
     }
-    new PlanSection(page, askedKeys).render(plan, steps, detail, causes.room());
+    new PlanSection(page, askedKeys).render(plan, steps, detail, causes);
     int free = SCREEN_LINES - page.heightOnTerminal() - 1;
     boolean hasErrors = causes.errors() > 0;
     // Beside an error nobody takes silence for health, and the last line points to --verbose.
@@ -177,7 +177,13 @@ public final class SummaryText {
             || summary.causes().hasErrorsOrWarnings();
     boolean isApart = isFirstApart;
     for (Paragraph paragraph : summary.paragraphs()) {
-      if (isLong && (isApart || !paragraph.points().isEmpty())) {
+      // On a crowded screen, the sentence above a list sets it apart.
+      boolean isList =
+          !paragraph.points().isEmpty()
+              && (paragraph.text().isEmpty()
+                  || !summary.causes().sumsUpPartitions()
+                  || summary.causes().room() == Room.AMPLE);
+      if (isLong && (isApart || isList)) {
         page.blank();
       }
       isApart = !paragraph.points().isEmpty() && summary.causes().room() == Room.AMPLE;

@@ -62,12 +62,12 @@ public enum Symptom {
   }
 
   /** The same of a broker that is not the leader yet. */
-  String future() {
+  public String future() {
     return future;
   }
 
   /** The gravest that the finding has while its replica is the leader. */
-  static Symptom of(PlacedFinding placed) {
+  public static Symptom of(PlacedFinding placed) {
     return in(placed.partition(), of(placed.finding()));
   }
 

@@ -8,6 +8,7 @@ import org.logdiff.analysis.advice.plan.AskedKeys;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.DifferingValues;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.KeyRepair;
 import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.evidence.words.Words;
@@ -43,9 +44,13 @@ record KeyRepairWords(Subject subject) {
     String ofBackup = savesDecidedKeys ? "." : ", with --also-decided.";
     // Other partitions may wait for the unseen replica, and the summary counts their keys too.
     boolean mayLeaveSomeOut = subject.targets().size() > 1 && isAny(each -> each.unseen().exist());
+    // Where the losses of several partitions are proven, the summary counts those and no keys.
+    boolean areLossesCounted =
+        subject.targets().size() > 1
+            && !isAny(each -> FindingCertainty.of(each.findings()) != FindingCertainty.PROVEN);
+    String which = keys == 1 ? "the key" : areLossesCounted ? "the keys" : "the " + keys + " keys";
     return new AdviceBuilder(
-            (keys == 1 ? "Save the key" : "Save the " + keys + " keys")
-                + (mayLeaveSomeOut ? " of " + subject.partitions() : ""))
+            "Save " + which + (mayLeaveSomeOut ? " of " + subject.partitions() : ""))
         .sayIf(isSlim, howToGetValues())
         .say("Save the keys that differ.", saving)
         .sayIf(

@@ -79,11 +79,6 @@ public final class CleanerTables {
     logDirs = List.copyOf(resolver.logDirs().keySet());
   }
 
-  /** Whether a replica of the partition lacks a tombstone or a marker. */
-  public static boolean hasLoss(PartitionReport report) {
-    return report.findings().stream().anyMatch(ShownLoss::isLoss);
-  }
-
   /** Whether all replicas are the brokers' own files, and none is a slim copy or was fetched. */
   public boolean hasOwnFiles(PartitionReport report) {
     return report.replicas().stream()
@@ -97,19 +92,15 @@ public final class CleanerTables {
   /**
    * Makes the table of a partition that was compared and {@link #hasOwnFiles}.
    *
-   * @param compared says where the replicas are
-   * @param shown the same report, possibly redacted or with fewer findings. Every name and sentence
-   *     in the table comes from this one.
    * @throws IOException if a replica cannot be read
    */
-  public CleanerTable of(
-      PartitionReport compared, PartitionReport shown, TableRequest request, Progress progress)
+  public CleanerTable of(PartitionReport compared, TableRequest request, Progress progress)
       throws IOException {
     List<Finding> findings =
-        EachMarker.in(shown.findings().stream().filter(ShownLoss::isLoss).toList());
+        EachMarker.in(compared.findings().stream().filter(ShownLoss::isLoss).toList());
     List<ShownLoss> losses =
         ShownLoss.among(
-            findings, shown.replicas().stream().map(ReplicaSummary::name).toList(), request);
+            findings, compared.replicas().stream().map(ReplicaSummary::name).toList(), request);
     SortedSet<Long> offsets = new TreeSet<>();
     request.offsets().ifPresent(offsets::addAll);
     for (ShownLoss loss : losses) {
@@ -122,7 +113,7 @@ public final class CleanerTables {
     LongConsumer bytesRead =
         bytes ->
             progress.advanced(
-                shown.partition() + ": cleaning", doneBytes.addAndGet(bytes), 2 * totalBytes);
+                compared.partition() + ": cleaning", doneBytes.addAndGet(bytes), 2 * totalBytes);
     List<Column> columns = new ArrayList<>();
     List<Map<Long, Forecast>> forecasts = new ArrayList<>();
     for (int i = 0; i < compared.replicas().size(); i++) {
@@ -135,7 +126,7 @@ public final class CleanerTables {
         CleanerObstacles obstacles = new CleanerObstacles(replica, log, settings, request.atMs());
         NextPass next = nextPass(obstacles, settings, cleaner.isBlocked());
         columns.add(
-            column(shown.replicas().get(i).name(), replica, log, settings, next, obstacles));
+            column(compared.replicas().get(i).name(), replica, log, settings, next, obstacles));
         long expiredBelow = obstacles.expiredBelow().orElse(0);
         Map<Long, Forecast> own = new HashMap<>(cleaner.of(offsets, bytesRead));
         own.replaceAll((offset, forecast) -> offset < expiredBelow ? forecast.expired() : forecast);
@@ -145,15 +136,15 @@ public final class CleanerTables {
     boolean hasMore =
         request.offsets().isEmpty()
             && !losses.isEmpty()
-            && (shown.findingsNotListed() > 0
+            && (compared.findingsNotListed() > 0
                 || FurtherKeys.count(findings) > findings.size()
                 || findings.stream().map(ShownLoss::identity).distinct().count() > losses.size());
     return new CleanerTable(
-        shown.partition(),
+        compared.partition(),
         request.atMs(),
         request.supposesPass(),
         columns,
-        sections(new TableRows(shown, columns, forecasts), losses, request),
+        sections(new TableRows(compared, columns, forecasts), losses, request),
         hasMore);
   }
 
