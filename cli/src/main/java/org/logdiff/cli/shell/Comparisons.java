@@ -23,6 +23,7 @@ import org.logdiff.cli.compare.ReportRecipe;
 import org.logdiff.cli.compare.summary.ComparisonSummary;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.ScratchFile;
+import org.logdiff.cli.output.text.OutcomeWords;
 import org.logdiff.format.TopicPartition;
 
 /**
@@ -54,6 +55,11 @@ final class Comparisons {
     /** Begins a sentence about the finding. */
     String label() {
       return number == 0 ? "Finding: " : "Finding " + number + ": ";
+    }
+
+    /** The label and the summary. */
+    String sentence() {
+      return label() + FindingCertainty.summaryOf(finding) + OutcomeWords.decision(finding) + ".";
     }
 
     /** Another finding of the same loss, which shares the number. */

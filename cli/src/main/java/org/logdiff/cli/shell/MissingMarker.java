@@ -6,11 +6,9 @@ import java.util.function.Supplier;
 import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
-import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.cli.output.text.OutcomeWords;
 
 /**
  * A transaction marker that a replica has missed, by the comparison.
@@ -45,11 +43,7 @@ record MissingMarker(OffsetRange offsets, String replica, Supplier<Comparisons.N
 
   /** The finding's label and summary. */
   String sentence() {
-    Comparisons.Numbered numbered = found.get();
-    return numbered.label()
-        + FindingCertainty.summaryOf(numbered.finding())
-        + OutcomeWords.decision(numbered.finding())
-        + ".";
+    return found.get().sentence();
   }
 
   boolean isAt(Neighbourhood.Row row) {

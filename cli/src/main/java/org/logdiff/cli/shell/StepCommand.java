@@ -12,17 +12,21 @@ import org.logdiff.cli.option.OffsetSpan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Goes some records, batches, markers or tombstones forward or back. */
+/** Goes some records, batches, markers, tombstones or losses forward or back. */
 abstract class StepCommand extends ShowingCommand {
   /** All of them are shown, and so are held in memory. */
   private static final int MOST_RECORDS = 10_000;
 
-  static final List<String> UNITS = List.of("record", "batch", "marker", "tombstone");
+  private static final String LOSS =
+      "A loss is a marker or tombstone that a replica has missed. It may be in another partition.";
+
+  static final List<String> UNITS = List.of("record", "batch", "marker", "tombstone", "loss");
 
   @Parameters(
       arity = "0..2",
       paramLabel = "STEP",
-      description = "How many, and of what: record, batch, marker or tombstone. Default: 1 record.")
+      description =
+          "How many, and of what: record, batch, marker, tombstone or loss. Default: 1 record.")
   private List<String> words = new ArrayList<>();
 
   private final LineRunner runner;
@@ -38,12 +42,13 @@ abstract class StepCommand extends ShowingCommand {
   @Command(
       name = "next",
       description = {
-        "Goes to the next record, batch, marker or tombstone.",
+        "Goes to the next record, batch, marker, tombstone or loss.",
         "An empty batch counts too. On all brokers of a partition, counts the offsets that any of"
-            + " them has."
+            + " them has.",
+        LOSS
       },
       synopsisHeading = "Usage: ",
-      customSynopsis = "next [COUNT] [record | batch | marker | tombstone]")
+      customSynopsis = "next [COUNT] [record | batch | marker | tombstone | loss]")
   static final class Next extends StepCommand {
     Next(ShellSession session, LineRunner runner) {
       super(session, runner, false);
@@ -53,12 +58,13 @@ abstract class StepCommand extends ShowingCommand {
   @Command(
       name = "prev",
       description = {
-        "Goes to the previous record, batch, marker or tombstone.",
+        "Goes to the previous record, batch, marker, tombstone or loss.",
         "Without a current offset, begins at the end. On all brokers of a partition, counts the"
-            + " offsets that any of them has."
+            + " offsets that any of them has.",
+        LOSS
       },
       synopsisHeading = "Usage: ",
-      customSynopsis = "prev [COUNT] [record | batch | marker | tombstone]")
+      customSynopsis = "prev [COUNT] [record | batch | marker | tombstone | loss]")
   static final class Previous extends StepCommand {
     Previous(ShellSession session, LineRunner runner) {
       super(session, runner, true);
@@ -69,7 +75,8 @@ abstract class StepCommand extends ShowingCommand {
   final int run() throws NotHere, IOException {
     List<String> numbers = words.stream().filter(word -> word.matches("[-+]?\\d{1,9}")).toList();
     List<String> units = words.stream().filter(word -> !numbers.contains(word)).toList();
-    String unit = units.isEmpty() ? "record" : units.get(0).replaceFirst("(?<=ch)es$|s$", "");
+    String unit =
+        units.isEmpty() ? "record" : units.get(0).replaceFirst("(?<=ch|ss)es$|(?<!s)s$", "");
     if (numbers.size() > 1 || units.size() > 1 || !UNITS.contains(unit)) {
       throw problem(
           "'%s' is not a step; give a number, one of %s, or both"
@@ -80,6 +87,10 @@ abstract class StepCommand extends ShowingCommand {
       throw problem(
           "%d is not between 1 and %d; 'goto +N' and 'goto -N' move by offsets"
               .formatted(count, MOST_RECORDS));
+    }
+    if (unit.equals("loss")) {
+      new LossSteps(session(), isBackward).go(count);
+      return DONE;
     }
     return unit.equals("record") ? byRecords(count) : by(unit, count);
   }
