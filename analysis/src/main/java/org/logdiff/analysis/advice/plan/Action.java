@@ -3,6 +3,7 @@ package org.logdiff.analysis.advice.plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
@@ -29,9 +30,11 @@ public final class Action {
 
   private final boolean isPrecaution;
   private final List<String> awaited;
+  private final Set<String> inOldOrder;
 
   Action(ActionType type, Phase phase, Broker broker, List<Target> targets) {
-    this(type, phase, broker, targets, List.of(), List.of(), null, null, false, List.of());
+    this(
+        type, phase, broker, targets, List.of(), List.of(), null, null, false, List.of(), Set.of());
   }
 
   private Action(
@@ -44,7 +47,9 @@ public final class Action {
       ApplicationQuestion question,
       Stop stop,
       boolean isPrecaution,
-      List<String> awaited) {
+      List<String> awaited,
+      Set<String> inOldOrder) {
+    this.inOldOrder = inOldOrder;
     this.awaited = awaited;
     this.isPrecaution = isPrecaution;
     this.stop = stop;
@@ -84,13 +89,33 @@ public final class Action {
   /** The same action, beginning with the start of some brokers and not of others. */
   Action after(List<Broker> toStart, List<Broker> notToStart) {
     return new Action(
-        type, phase, broker, targets, toStart, notToStart, question, stop, isPrecaution, awaited);
+        type,
+        phase,
+        broker,
+        targets,
+        toStart,
+        notToStart,
+        question,
+        stop,
+        isPrecaution,
+        awaited,
+        inOldOrder);
   }
 
   /** The same action for some of its targets. */
   Action only(List<Target> some) {
     return new Action(
-        type, phase, broker, some, started, leftStopped, question, stop, isPrecaution, awaited);
+        type,
+        phase,
+        broker,
+        some,
+        started,
+        leftStopped,
+        question,
+        stop,
+        isPrecaution,
+        awaited,
+        inOldOrder);
   }
 
   /** The same action for the partitions of one application. */
@@ -101,12 +126,32 @@ public final class Action {
                 target.assessment().application().equals(Optional.of(asked.application())))
             .toList();
     return new Action(
-        type, phase, broker, own, started, leftStopped, asked, stop, isPrecaution, awaited);
+        type,
+        phase,
+        broker,
+        own,
+        started,
+        leftStopped,
+        asked,
+        stop,
+        isPrecaution,
+        awaited,
+        inOldOrder);
   }
 
   Action asPrecaution() {
     return new Action(
-        type, phase, broker, targets, started, leftStopped, question, stop, true, awaited);
+        type,
+        phase,
+        broker,
+        targets,
+        started,
+        leftStopped,
+        question,
+        stop,
+        true,
+        awaited,
+        inOldOrder);
   }
 
   Action awaiting(List<String> partitions) {
@@ -120,7 +165,28 @@ public final class Action {
         question,
         stop,
         isPrecaution,
+        partitions,
+        inOldOrder);
+  }
+
+  Action findingOldOrderIn(Set<String> partitions) {
+    return new Action(
+        type,
+        phase,
+        broker,
+        targets,
+        started,
+        leftStopped,
+        question,
+        stop,
+        isPrecaution,
+        awaited,
         partitions);
+  }
+
+  /** Whether the earlier steps leave the order of a partition's replicas as it was. */
+  boolean findsOldOrder(Target target) {
+    return inOldOrder.contains(target.partition());
   }
 
   /** The partitions for which the repair of its own has to wait; empty for most actions. */
@@ -142,7 +208,17 @@ public final class Action {
 
   Action with(Stop known) {
     return new Action(
-        type, phase, broker, targets, started, leftStopped, question, known, isPrecaution, awaited);
+        type,
+        phase,
+        broker,
+        targets,
+        started,
+        leftStopped,
+        question,
+        known,
+        isPrecaution,
+        awaited,
+        inOldOrder);
   }
 
   /** Present if the action stops or restarts some brokers of a cluster that may be running. */

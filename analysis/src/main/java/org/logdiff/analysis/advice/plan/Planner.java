@@ -184,6 +184,7 @@ public final class Planner {
       List<Action> together =
           sorted.subList(i, sorted.size()).stream()
               .takeWhile(action -> isOneStep(first, action))
+              .map(action -> ReplicaOrders.after(steps, action))
               .toList();
       steps.add(
           first.type() == REBUILD_BY_REASSIGNMENT

@@ -120,6 +120,7 @@ public enum Provision {
   UNSEEN_REPLICA_MAY_LEAD(MOVE_LEADERSHIP),
   PREFERRED_LEADER_IS_UNSEEN(RESTORE_PREFERRED_LEADERS),
   CORRECT_REPLICA_ORDER(RESTORE_PREFERRED_LEADERS),
+  ONLY_ELECT_PREFERRED_LEADER(RESTORE_PREFERRED_LEADERS),
   RESTS_ON_STATEMENT(
       REBUILD_BY_REASSIGNMENT,
       ClusterAction.SAVE_VALUES,
@@ -394,6 +395,7 @@ public enum Provision {
                           .anyMatch(target.leaders().electable()::contains));
       case PREFERRED_LEADER_IS_UNSEEN -> partition(each -> each.unseen().includePreferredLeader());
       case LIST_REPLICAS_BY_HAND -> target -> target.leaders().assigned().isEmpty();
+      case ONLY_ELECT_PREFERRED_LEADER -> action::findsOldOrder;
       case CORRECT_REPLICA_ORDER -> partition(each -> !each.placement().isKnown());
       case PAUSE_AT_ONCE ->
           all(action.assessments().stream().allMatch(each -> each.replicas().isEmpty()));

@@ -156,7 +156,7 @@ record ClusterWords(Subject subject) {
       case COMMIT_TRANSACTION -> new TransactionWords(subject).commit();
       case COMPARE -> compareAgain();
       case RESUME_COMPACTION -> new PauseWords(subject).resume();
-      case RESTORE_PREFERRED_LEADERS -> new RebuildWords(subject).restorePreferredLeaders();
+      case RESTORE_PREFERRED_LEADERS -> new PreferredLeaderWords(subject).restore();
     };
   }
 

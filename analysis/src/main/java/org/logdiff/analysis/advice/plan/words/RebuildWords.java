@@ -11,7 +11,6 @@ import static org.logdiff.analysis.advice.plan.Precondition.ALL_REPLICAS_IN_ISR;
 import static org.logdiff.analysis.advice.plan.Precondition.ASKED_KEYS_DELETED;
 import static org.logdiff.analysis.advice.plan.Precondition.BROKER_RUNS;
 import static org.logdiff.analysis.advice.plan.Precondition.BROKER_STOPPED;
-import static org.logdiff.analysis.advice.plan.Precondition.COMPARISON_CLEAN;
 import static org.logdiff.analysis.advice.plan.Precondition.COPIES_SAVED;
 import static org.logdiff.analysis.advice.plan.Precondition.DIRECTORY_DROPPED;
 import static org.logdiff.analysis.advice.plan.Precondition.DISPUTED_VALUES_SAVED;
@@ -22,7 +21,6 @@ import static org.logdiff.analysis.advice.plan.Precondition.REPLICAS_AS_LISTED;
 import static org.logdiff.analysis.advice.plan.Precondition.SAME_TOPIC_ID;
 import static org.logdiff.analysis.advice.plan.Precondition.SOURCE_COMPARED;
 import static org.logdiff.analysis.advice.plan.Precondition.SOURCE_LEADS;
-import static org.logdiff.analysis.advice.plan.Provision.CORRECT_REPLICA_ORDER;
 import static org.logdiff.analysis.advice.plan.Provision.FOLLOWS_LIKELIEST_CAUSE;
 import static org.logdiff.analysis.advice.plan.Provision.LIST_REPLICAS_BY_HAND;
 
@@ -269,37 +267,6 @@ record RebuildWords(Subject subject) {
 
   private static Placement placement(Target target) {
     return target.assessment().placement();
-  }
-
-  Advice restorePreferredLeaders() {
-    String file = "original.json";
-    String unknown = subject.partitions(CORRECT_REPLICA_ORDER);
-    List<Target> unseen = subject.targets(Provision.PREFERRED_LEADER_IS_UNSEEN);
-    List<Target> seen = subject.targets().stream().filter(each -> !unseen.contains(each)).toList();
-    String ifCompared =
-        "The preferred leader of "
-            + subject.partitions(Provision.PREFERRED_LEADER_IS_UNSEEN)
-            + " was not compared, and may be wrong too. Run these commands only if the new comparison has included that broker.";
-    return new AdviceBuilder("Restore the preferred " + subject.one("leader", "leaders"))
-        .say(subject.checks(COMPARISON_CLEAN))
-        .say(
-            "Restore the order of the replicas, and elect the preferred "
-                + subject.one("leader.", "leaders.")
-                + (unknown.isEmpty()
-                    ? ""
-                    : " The first reassignment has printed that of "
-                        + unknown
-                        + "; fill the empty list with it.")
-                + (seen.isEmpty() ? " " + ifCompared : ""),
-            restore(seen.isEmpty() ? unseen : seen, file))
-        .sayIf(!seen.isEmpty() && !unseen.isEmpty(), ifCompared, restore(unseen, "other-" + file))
-        .build();
-  }
-
-  private static Command[] restore(List<Target> targets, String file) {
-    return reassign(
-            targets, file, target -> target.leaders().assigned(), TOOLS.electPreferred(file))
-        .toArray(Command[]::new);
   }
 
   Advice byReassignment() {
