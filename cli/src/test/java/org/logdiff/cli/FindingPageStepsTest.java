@@ -181,7 +181,7 @@ class FindingPageStepsTest {
     return text.toString();
   }
 
-  private static PartitionFacts example(FindingKind kind) {
+  static PartitionFacts example(FindingKind kind) {
     KindMeaning meaning = KindMeaning.of(kind);
     boolean isOfAll =
         kind == FindingKind.DISPUTED_VALUE

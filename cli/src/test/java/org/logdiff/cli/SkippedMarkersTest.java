@@ -181,7 +181,8 @@ class SkippedMarkersTest {
         text("compare", brokers),
         "INCONSISTENT in 5 of",
         "Either the coordinator skipped the marker",
-        "Abort the open transaction in foo-1");
+        "Abort the transaction, only if it is open on all replicas",
+        "That discards its records in foo-1");
     assertSays(
         text("compare", brokers, "-p", "foo-0", "-v", "--broker-logs", LOGS),
         "as its broker has logged");

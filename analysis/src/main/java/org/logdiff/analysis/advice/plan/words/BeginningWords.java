@@ -140,7 +140,10 @@ record BeginningWords(Subject subject) {
                     + subject.broker()
                     + " lacks, finish the purge"
                     + subject.reservation())
-            .headed("If nobody wants those records, finish the purge")
+            .inShort(
+                "If nobody wants those records, finish the purge",
+                "They are the records of %s that %s lacks%s."
+                    .formatted(subject.partitions(), subject.broker(), subject.reservation()))
             .say(subject.checks(Precondition.values()), TOOLS.describe(subject.topicNames()));
     if (!starts.isEmpty()) {
       advice.say(

@@ -112,7 +112,10 @@ record LostOnAllWords(Subject subject) {
                 ? "A coordinator can return before a partition of its transaction has a leader. The shorter that time is, the less likely is a loss. If other steps say when a broker may start, follow them."
                 : "Each of those brokers must have joined the cluster before the next one begins. Brokers that are also controllers join only once a majority runs, so they may not keep this order. If logdiff start says DO NOT START for one of them, that verdict and its plan come first.")
         .say(
-            "Keep the transactional producers stopped until all partitions have leaders. Then list the open transactions. A skipped marker can be written as long as its producer has not ended another transaction there.",
+            (order.isEmpty()
+                    ? "When all partitions have leaders,"
+                    : "Keep the transactional producers stopped until all partitions have leaders. Then")
+                + " list the open transactions. A skipped marker can be written as long as its producer has not ended another transaction there.",
             ClusterWords.fromCluster("logdiff txns").and("--open", "--plan"))
         .build();
   }

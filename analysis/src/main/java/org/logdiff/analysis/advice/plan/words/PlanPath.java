@@ -55,7 +55,7 @@ public final class PlanPath {
 
   public static List<Part> of(Plan.Step step) {
     List<Action> actions = step.inOrder();
-    boolean hasTitles =
+    boolean hasParts =
         actions.size() > 1
             && !actions.stream().map(Action::type).allMatch(CLEAR_WITHOUT_TITLE::contains);
     Set<String> said = new HashSet<>();
@@ -65,19 +65,28 @@ public final class PlanPath {
       List<Advice.Instruction> own =
           advice.instructions().stream()
               .filter(each -> !each.isContingency())
-              .filter(
-                  each -> hasTitles || !each.commands().isEmpty() || !said.contains(each.text()))
+              .filter(each -> hasParts || !each.commands().isEmpty() || !said.contains(each.text()))
               .toList();
       own.forEach(each -> said.add(each.text()));
       if (action.type() == ClusterAction.RESUME_COMPACTION) {
         // The preferred leaders are restored in the same step, and need one of these checks too.
         said.addAll(new PauseWords(new Subject(action)).checksBeforeResume());
       }
-      parts.add(
-          new Part(
-              action, Optional.of(advice.title()).filter(any -> hasTitles), own, advice.risk()));
+      Optional<String> title = hasParts ? title(step, action, advice) : Optional.empty();
+      parts.add(new Part(action, title, own, advice.risk()));
     }
     return parts;
+  }
+
+  /** A part whose title the step's own title has in full needs only a mark where it begins. */
+  private static Optional<String> title(Plan.Step step, Action action, Advice advice) {
+    if (action.isPrecaution()) {
+      boolean isSaid = SaveWords.lead(step, true).startsWith(advice.title() + ".");
+      return Optional.of(isSaid ? "First" : advice.title());
+    }
+    return step.actions().size() > 1
+        ? Optional.of(advice.title())
+        : Optional.of("Then").filter(_ -> !advice.instructions().isEmpty());
   }
 
   /** What to do if a check fails, and then the ways back. Each stands once. */

@@ -36,7 +36,9 @@ record TransactionWords(Subject subject) {
                     + subject.namedPartitions()
                     + ", only if it is open on all replicas"
                     + (subject.isBrief() ? "" : "; that discards its records"))
-            .headed("Abort the transaction, only if it is open on all replicas")
+            .inShort(
+                "Abort the transaction, only if it is open on all replicas",
+                "That discards its records in " + subject.namedPartitions() + ".")
             .say(
                 subject.checks(SAME_TOPIC_ID, OPEN_ON_ALL_REPLICAS)
                     + " If another replica has its marker, or none of its data, abort nothing.");
