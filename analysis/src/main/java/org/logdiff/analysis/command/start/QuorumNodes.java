@@ -73,7 +73,9 @@ final class QuorumNodes {
         "its role in the quorum",
         hazard
             .map(first ->
-                "its metadata log is damaged (%s: %s); run logdiff start for that node too"
+                (first.cause() == Hazard.Cause.METADATA_OF_LATER_RELEASE
+                        ? "its metadata log was written by a newer Kafka (%s: %s)"
+                        : "its metadata log is damaged (%s: %s); run logdiff start for that node too")
                     .formatted(Shown.fileName(first.path()), first.seen()))
             .orElse(
                 "its metadata log changed while it was read, or its slim copy lacks the details"),

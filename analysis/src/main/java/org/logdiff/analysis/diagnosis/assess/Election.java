@@ -69,6 +69,7 @@ public record Election(
     Optional<TopicHistory> topic =
         metadata.topic(partition.topic()).filter(each -> each.removed().isEmpty());
     return topic
+        .filter(_ -> !metadata.endsAtNewerRecord())
         .flatMap(any -> metadata.partition(partition))
         .map(history ->
             of(

@@ -223,10 +223,12 @@ public record Placement(
         given);
   }
 
-  /** Likewise, as of the end of the metadata log. */
+  /** Likewise, as of the end of the metadata log, unless a newer Kafka has written that end. */
   public static Placement of(
       TopicPartition partition, ClusterMetadataLog metadata, GivenConfig given) {
-    return of(partition, metadata.topic(partition.topic()), given).until(metadata.lastRecordMs());
+    return metadata.endsAtNewerRecord()
+        ? of(partition, List.of(), given)
+        : of(partition, metadata.topic(partition.topic()), given).until(metadata.lastRecordMs());
   }
 
   /** As a running cluster has described it. */

@@ -48,6 +48,7 @@ public final class ClusterMetadataLog {
   private final List<NotExamined> notes;
   private final Optional<Path> readFrom;
   private final boolean isReadToTheEnd;
+  private final boolean endsAtNewerRecord;
   private final boolean isElrEnabled;
   private final Map<Integer, BrokerEvent.Kind> lastBrokerEvents = new HashMap<>();
   private final long lastRecordMs;
@@ -86,6 +87,7 @@ public final class ClusterMetadataLog {
       byId.putIfAbsent(topic.topicId(), topic);
     }
     this.isReadToTheEnd = replay.filter(r -> r.silence().isEmpty()).isPresent();
+    this.endsAtNewerRecord = replay.filter(MetadataReplay::endsAtNewerRecord).isPresent();
     this.hasWholeHistory =
         replay
             .filter(MetadataReplay::isWholeHistory)
@@ -284,6 +286,14 @@ public final class ClusterMetadataLog {
   /** Whether the copy that goes furthest was replayed whole; else later changes may be unknown. */
   public boolean isReadToTheEnd() {
     return isReadToTheEnd;
+  }
+
+  /**
+   * Whether the replay has stopped at a change that a newer Kafka wrote. The cluster has gone on
+   * from there, so the last leader and ISR that were read are history, and not the present state.
+   */
+  public boolean endsAtNewerRecord() {
+    return endsAtNewerRecord;
   }
 
   /** Whether nothing is known: no log dir has the log. */

@@ -65,6 +65,7 @@ final class MetadataReplay implements RecordVisitor {
   private boolean isInTransaction;
   private boolean isSnapshot;
   private boolean isCutOff;
+  private boolean endsAtNewerRecord;
   private final Map<Integer, Long> controllerEpochs = new HashMap<>();
   private long lastRecordMs = -1;
   private boolean isFromTheBeginning;
@@ -177,6 +178,7 @@ final class MetadataReplay implements RecordVisitor {
                 && decoded.get().type().map(NEEDED::contains).orElse(false));
     if (!isUnderstood || state.changes() >= changeLimit) {
       isCutOff = isUnderstood;
+      endsAtNewerRecord = !isUnderstood && decoded.isPresent();
       fallSilent(
           Shown.path(batch.file().path())
               + " at byte "
@@ -187,7 +189,7 @@ final class MetadataReplay implements RecordVisitor {
                   ? ": more than "
                       + changeLimit
                       + " changes; select fewer topics, or set a larger -Xmx in LOGDIFF_OPTS"
-                  : decoded.map(r -> ": written by a newer Kafka: " + r).orElse(": damaged")));
+                  : decoded.map(MetadataReplay::newer).orElse(": damaged")));
       return;
     }
     take(decoded.get().body(), point(batch, record));
@@ -201,6 +203,12 @@ final class MetadataReplay implements RecordVisitor {
     }
     lastRecordMs = Math.max(lastRecordMs, record.timestamp());
     nextOffset = isSnapshot ? nextOffset : record.offset() + 1;
+  }
+
+  private static String newer(MetadataRecord record) {
+    MetadataRecordType type = record.type().orElseThrow();
+    return ": written by a newer Kafka: %s has version %d, and logdiff reads up to version %d"
+        .formatted(type, record.version(), type.latestVersion());
   }
 
   /** By the controller's clock; -1 without any record. */
@@ -292,6 +300,10 @@ final class MetadataReplay implements RecordVisitor {
   /** Whether the log goes on, but the replay has no room for more changes. */
   boolean isCutOff() {
     return isCutOff;
+  }
+
+  boolean endsAtNewerRecord() {
+    return endsAtNewerRecord;
   }
 
   /** Why not to the end; empty if it was. */

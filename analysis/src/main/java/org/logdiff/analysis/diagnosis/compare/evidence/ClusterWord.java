@@ -137,7 +137,7 @@ public interface ClusterWord {
 
   /** Its replicas, its leader and its ISR, as last known. */
   default Placement placement(TopicPartition partition) {
-    return Placement.of(partition, leadership().events(), configuration().given());
+    return Placement.of(partition, leadership().eventsUpToNow(), configuration().given());
   }
 
   /** Empty unless an election is in sight. A running cluster's leader overrules the files. */

@@ -83,7 +83,9 @@ public final class Leadership {
         events,
         metadataEnds,
         names,
-        events.isEmpty() ? Optional.empty() : Optional.of(events.get(events.size() - 1).isr()),
+        events.isEmpty() || metadata.endsAtNewerRecord()
+            ? Optional.empty()
+            : Optional.of(events.getLast().isr()),
         null);
   }
 
@@ -177,6 +179,11 @@ public final class Leadership {
   /** See {@link LeaderHistory#maySkipMarkers(ClusterMetadataLog)}. */
   boolean maySkipMarkers() {
     return LeaderHistory.maySkipMarkers(metadata);
+  }
+
+  /** The events, or none if the last of them is known not to be the present state. */
+  List<PartitionEvent> eventsUpToNow() {
+    return metadata.endsAtNewerRecord() ? List.of() : events;
   }
 
   /** Whether no damage hides later changes. */

@@ -342,6 +342,7 @@ public final class TransactionSurvey {
             .mapToObj(aborts::get)
             .toList();
     notes.addAll(outlooks.notes());
+    notes.addAll(metadata.notes());
     return new SurveyReport(
         brokers.stream()
             .sorted(
