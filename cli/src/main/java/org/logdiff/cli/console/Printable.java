@@ -1,5 +1,6 @@
 package org.logdiff.cli.console;
 
+import java.util.HexFormat;
 import java.util.Optional;
 import org.jline.utils.WCWidth;
 import org.logdiff.analysis.advice.plan.words.Command;
@@ -115,36 +116,50 @@ public final class Printable {
 
   /** A name, a path, a sentence. A backslash stays as it is. */
   public String text(CharSequence raw) {
-    return escape(raw, false);
+    return escape(raw.toString(), false);
   }
 
   /** In double quotes, with quotes and backslashes escaped: no two texts look alike. */
   public String quoted(CharSequence raw) {
-    return '"' + escape(raw, true) + '"';
+    return '"' + escape(raw.toString(), true) + '"';
   }
 
   /** How many columns printable text takes. */
   public static int columns(CharSequence text) {
-    return isPlainAscii(text, false)
+    return isPlainAscii(text.toString())
         ? text.length()
         : text.codePoints().map(c -> Math.max(0, WCWidth.wcwidth(c))).sum();
   }
 
+  /** The same for a text that is not printable yet. */
+  public int shownColumns(String raw) {
+    return isPlainAscii(raw) ? raw.length() : columns(text(raw));
+  }
+
+  /** No character is wider than two columns, so the lines for a pipe need not be measured. */
+  public static boolean fits(String text, int columns) {
+    return text.length() <= columns / 2 || columns(text) <= columns;
+  }
+
   /** Whether each character is shown as it is, in one column. */
-  private static boolean isPlainAscii(CharSequence text, boolean quotes) {
-    for (int at = 0; at < text.length(); at++) {
+  private static boolean isPlainAscii(String text) {
+    int length = text.length();
+    for (int at = 0; at < length; at++) {
       char c = text.charAt(at);
-      if (c < ' ' || c >= 0x7f || (quotes && (c == '"' || c == '\\'))) {
+      if (c < ' ' || c >= 0x7f) {
         return false;
       }
     }
     return true;
   }
 
-  private String escape(CharSequence raw, boolean quotes) {
-    if (isPlainAscii(raw, quotes)) {
-      return raw.toString();
-    }
+  private String escape(String raw, boolean quotes) {
+    boolean isPlain =
+        isPlainAscii(raw) && !(quotes && (raw.indexOf('"') >= 0 || raw.indexOf('\\') >= 0));
+    return isPlain ? raw : escapeEach(raw, quotes);
+  }
+
+  private String escapeEach(String raw, boolean quotes) {
     StringBuilder shown = new StringBuilder(raw.length());
     boolean afterLetter = false;
     for (int at = 0; at < raw.length(); ) {
@@ -152,7 +167,10 @@ public final class Printable {
       at += Character.charCount(c);
       boolean kept = isShown(c) && (afterLetter || !isCombining(c));
       if (!kept) {
-        shown.append(c < 0x80 ? "\\x%02x".formatted(c) : "\\u{%x}".formatted(c));
+        shown.append(
+            c < 0x80
+                ? "\\x" + HexFormat.of().toHexDigits((byte) c)
+                : "\\u{" + Integer.toHexString(c) + "}");
       } else {
         if (quotes && (c == '"' || c == '\\')) {
           shown.append('\\');

@@ -53,6 +53,9 @@ public record Prompt(
 
   /** A sentence in which commands, settings and other views are named as they are typed here. */
   String spelled(String sentence) {
+    if (!sentence.contains("logdiff") && !sentence.contains("-")) {
+      return sentence; // the pattern is slow, and each line of a long listing comes here
+    }
     return HINT.matcher(sentence)
         .replaceAll(hint ->
             Matcher.quoteReplacement(hint.group(4) == null ? ofCommand(hint) : ofOption(hint)));

@@ -9,7 +9,7 @@ import java.io.OutputStream;
  */
 final class ResultStream extends OutputStream {
   private final OutputStream target;
-  private boolean dropping;
+  private volatile boolean dropping;
   private IOException failure;
 
   ResultStream(OutputStream target) {
@@ -38,7 +38,7 @@ final class ResultStream extends OutputStream {
   }
 
   /** Whether what is written still goes anywhere. */
-  synchronized boolean isOpen() {
+  boolean isOpen() {
     return !dropping;
   }
 

@@ -15,6 +15,9 @@ public final class Utf8Writer extends Writer {
   private final OutputStream stream;
   private final Writer encoder;
 
+  /** Whether the encoder may hold text, which must come before the next bytes. */
+  private boolean hasText;
+
   /** Closes the stream when it is closed. */
   public Utf8Writer(OutputStream stream) {
     this.stream = stream;
@@ -23,30 +26,36 @@ public final class Utf8Writer extends Writer {
 
   @Override
   public void write(char[] chars, int from, int length) throws IOException {
+    hasText = true;
     encoder.write(chars, from, length);
   }
 
   @Override
   public void write(String text, int from, int length) throws IOException {
+    hasText = true;
     encoder.write(text, from, length);
   }
 
   /** For what is no text. */
   public OutputStream bytes() throws IOException {
-    encoder.flush();
+    // Flushing costs a system call, and some callers come once for each record.
+    if (hasText) {
+      flush();
+    }
     return stream;
   }
 
   /** Writes the first bytes of an array. */
   public void writeAscii(byte[] ascii, int length) throws IOException {
-    encoder.flush();
+    OutputStream bytes = bytes();
     for (int at = 0; at < length; at += PIECE_BYTES) {
-      stream.write(ascii, at, Math.min(PIECE_BYTES, length - at));
+      bytes.write(ascii, at, Math.min(PIECE_BYTES, length - at));
     }
   }
 
   @Override
   public void flush() throws IOException {
+    hasText = false;
     encoder.flush();
   }
 

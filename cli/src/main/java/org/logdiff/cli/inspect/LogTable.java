@@ -26,6 +26,8 @@ final class LogTable {
   private static final int OUTCOME_COLUMNS = "committed".length();
   private static final int KEY_COLUMNS = RecordCells.HASH_COLUMNS;
   private static final String GAP = "  ";
+  private static final String RECORD_HEADINGS = keyAndValue("KEY", "VALUE");
+  private static final String BATCH_HEADINGS = batchCells("PRODUCER", "RECORDS", "BYTES", "CODEC");
 
   private final Page page;
   private final InspectionStyle style;
@@ -33,6 +35,7 @@ final class LogTable {
   private final TransactionOutcomes outcomes;
   private final StoredLogStarts logStarts;
   private final boolean isOfBatches;
+  private final StringBuilder builder = new StringBuilder();
   private int offsetColumns;
   private boolean hasCut;
   private boolean isBelowStart;
@@ -68,7 +71,6 @@ final class LogTable {
     }
     RecordBatchHeader header = item.header();
     locate(item.file(), header.lastOffset());
-    String columns = "%8s %7s %7s  %s";
     row(
         range(header),
         2 * Long.toString(header.lastOffset()).length() + 2,
@@ -76,11 +78,11 @@ final class LogTable {
         header.isControl()
             ? item.marker().map(Enum::name).orElse(header.isEmpty() ? "emptied" : "control")
             : outcome(item.file(), item.position(), header),
-        columns.formatted("PRODUCER", "RECORDS", "BYTES", "CODEC"),
-        columns.formatted(
-            header.hasProducerId() ? header.producerId() : "",
-            header.recordsCount(),
-            header.sizeBytes(),
+        BATCH_HEADINGS,
+        batchCells(
+            header.hasProducerId() ? Long.toString(header.producerId()) : "",
+            Integer.toString(header.recordsCount()),
+            Integer.toString(header.sizeBytes()),
             Compression.of(header.compressionId()).map(Compression::kafkaName).orElse("?")));
   }
 
@@ -106,7 +108,7 @@ final class LogTable {
           offset,
           record.timestamp(),
           outcome(item.file(), item.position(), item.batch()),
-          key.isEmpty() ? cells.value(item) : padded(key, KEY_COLUMNS) + GAP + cells.value(item));
+          key.isEmpty() ? cells.value(item) : keyAndValue(key, cells.value(item)));
     }
   }
 
@@ -159,13 +161,7 @@ final class LogTable {
 
   private void recordRow(String offsets, long timestampMs, String outcome, String rest)
       throws IOException {
-    row(
-        offsets,
-        offsets.length() + 1,
-        timestampMs,
-        outcome,
-        padded("KEY", KEY_COLUMNS) + GAP + "VALUE",
-        rest);
+    row(offsets, offsets.length() + 1, timestampMs, outcome, RECORD_HEADINGS, rest);
   }
 
   private void row(
@@ -179,51 +175,57 @@ final class LogTable {
     if (offsetColumns == 0) {
       offsetColumns = Math.max(LEAST_OFFSET_COLUMNS + (isOfBatches ? 3 : 0), wantedColumns);
       page.row(
-          List.of(
-              new Page.Piece(
-                  Style.FAINT,
-                  lead(isOfBatches ? "OFFSETS" : "OFFSET", GAP, "TIMESTAMP", "TXN")
-                      + restHeading)));
+          Style.FAINT,
+          line(isOfBatches ? "OFFSETS" : "OFFSET", GAP, "TIMESTAMP", "TXN", restHeading));
     }
     String line =
-        lead(
-                offsets,
-                isBelowStart ? "* " : GAP,
-                timestampMs == -1 ? "" : Times.of(timestampMs),
-                outcome)
-            + page.shown(rest);
+        line(
+            offsets,
+            isBelowStart ? "* " : GAP,
+            timestampMs == -1 ? "" : Times.of(timestampMs),
+            outcome,
+            rest);
     boolean isWanted = isOfBatches || style.showsValues() || style.showsKeys();
-    if (Printable.columns(line) <= page.tableWidth()) {
+    if (Printable.fits(line, page.tableWidth())) {
       page.row(
-          List.of(
-              new Page.Piece(
-                  outcome.equals("aborted")
-                      ? Style.FAINT
-                      : outcome.equals("open") ? Style.WARNING : Style.PLAIN,
-                  line)));
+          outcome.equals("aborted")
+              ? Style.FAINT
+              : outcome.equals("open") ? Style.WARNING : Style.PLAIN,
+          line);
     } else if (isWanted) {
       List<String> lines = Wrapping.keepingSpaces(line, page.tableWidth());
-      page.row(List.of(Page.Piece.plain(lines.get(0))));
+      page.row(Style.PLAIN, lines.get(0));
       page.spaced(
           offsetColumns + GAP.length(), "", line.substring(lines.get(0).length()).stripLeading());
     } else {
       hasCut = true;
-      page.row(
-          List.of(Page.Piece.plain(Wrapping.ofOneWord(line, page.tableWidth() - 1).get(0) + "~")));
+      page.row(Style.PLAIN, Wrapping.ofOneWord(line, page.tableWidth() - 1).get(0) + "~");
     }
   }
 
-  private String lead(String offsets, String mark, String time, String outcome) {
-    return " ".repeat(Math.max(0, offsetColumns - offsets.length()))
-        + offsets
-        + mark
-        + padded(time, Times.COLUMNS)
-        + GAP
-        + padded(outcome, OUTCOME_COLUMNS)
-        + GAP;
+  /** Only the rest comes from the evidence. The other cells are ASCII. */
+  private String line(String offsets, String mark, String time, String outcome, String rest) {
+    builder.setLength(0);
+    fill(builder, offsets, offsetColumns).append(offsets).append(mark);
+    fill(builder.append(time), time, Times.COLUMNS).append(GAP);
+    fill(builder.append(outcome), outcome, OUTCOME_COLUMNS).append(GAP);
+    return builder.append(page.shown(rest)).toString();
   }
 
-  private static String padded(String text, int columns) {
-    return text + " ".repeat(Math.max(0, columns - Printable.columns(text)));
+  private static String batchCells(String producer, String records, String bytes, String codec) {
+    StringBuilder cells = new StringBuilder(40);
+    fill(cells, producer, 8).append(producer).append(' ');
+    fill(cells, records, 7).append(records).append(' ');
+    return fill(cells, bytes, 7).append(bytes).append(GAP).append(codec).toString();
+  }
+
+  /** Adds the spaces that a cell of ASCII leaves in its column. */
+  private static StringBuilder fill(StringBuilder line, String cell, int columns) {
+    return line.repeat(' ', Math.max(0, columns - cell.length()));
+  }
+
+  private static String keyAndValue(String key, String value) {
+    String fill = " ".repeat(Math.max(0, KEY_COLUMNS - Printable.columns(key)));
+    return key + fill + GAP + value;
   }
 }

@@ -1,6 +1,5 @@
 package org.logdiff.cli.inspect;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.logdiff.analysis.evidence.replica.key.DecodedKey;
@@ -17,8 +16,10 @@ import org.logdiff.format.message.RecordReading;
 
 /** A record's key and value for one line of a table, as far as the user has asked to see them. */
 public final class RecordCells {
+  private static final int HASH_DIGITS = 8;
+
   /** Of the hash that stands for a key. */
-  public static final int HASH_COLUMNS = "sha256:".length() + 8;
+  public static final int HASH_COLUMNS = KeyDigest.ALGORITHM.length() + HASH_DIGITS;
 
   private static final String GAP = "  ";
 
@@ -45,7 +46,7 @@ public final class RecordCells {
         .map(key ->
             style.showsKeys()
                 ? bytes.shown(key, style.decoder().key(item))
-                : KeyDigest.of(key).substring(0, HASH_COLUMNS))
+                : KeyDigest.of(key, HASH_DIGITS))
         .orElse(item.reading().isPresent() ? "" : "null");
   }
 
@@ -57,32 +58,36 @@ public final class RecordCells {
   }
 
   public String value(Item.LogRecord item) {
-    Record record = item.record();
-    Optional<MessageReading> message = item.reading().flatMap(RecordReading::value);
-    StringBuilder text = new StringBuilder();
-    if (record.value().isEmpty()) {
-      text.append(item.kind() == RecordKind.TOMBSTONE ? "tombstone" : "null");
-      item.reading()
-          .flatMap(DecodedKey::of)
-          .ifPresent(key -> text.append(" of ").append(key.kind()));
-    } else if (message.isPresent()) {
-      text.append(
-          bytes.message(textOf(message.get(), style.showsValues(), record.key().isPresent())));
-    } else if (style.showsValues()) {
-      text.append(
-          item.decoded()
-              .filter(any -> !style.decodesPlainText())
-              .map(bytes::decoded)
-              .orElseGet(() -> bytes.shown(record.value().get(), style.decoder().value(item))));
-    } else {
-      text.append(Figures.count(record.value().get().length(), "byte"));
+    String value = withoutHeaders(item);
+    if (!style.showsValues()) {
+      return value;
     }
-    for (RecordHeader header : style.showsValues() ? record.headers() : List.<RecordHeader>of()) {
+    StringBuilder text = new StringBuilder(value);
+    for (RecordHeader header : item.record().headers()) {
       text.append(GAP)
           .append(bytes.shown(header.key()))
           .append('=')
           .append(header.value().map(bytes::shown).orElse("null"));
     }
     return text.toString();
+  }
+
+  private String withoutHeaders(Item.LogRecord item) {
+    Record record = item.record();
+    if (record.value().isEmpty()) {
+      return (item.kind() == RecordKind.TOMBSTONE ? "tombstone" : "null")
+          + item.reading().flatMap(DecodedKey::of).map(key -> " of " + key.kind()).orElse("");
+    }
+    Optional<MessageReading> message = item.reading().flatMap(RecordReading::value);
+    if (message.isPresent()) {
+      return bytes.message(textOf(message.get(), style.showsValues(), record.key().isPresent()));
+    }
+    if (!style.showsValues()) {
+      return Figures.count(record.value().get().length(), "byte", "bytes");
+    }
+    return item.decoded()
+        .filter(any -> !style.decodesPlainText())
+        .map(bytes::decoded)
+        .orElseGet(() -> bytes.shown(record.value().get(), style.decoder().value(item)));
   }
 }

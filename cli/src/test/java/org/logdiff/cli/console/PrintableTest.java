@@ -2,6 +2,7 @@ package org.logdiff.cli.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -9,6 +10,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PrintableTest {
   private final Printable unicode = new Printable(true);
   private final Printable ascii = new Printable(false);
+
+  /** {@link Printable#fits} relies on it. */
+  @Test
+  void noCharacterIsWiderThanTwoColumns() {
+    assertEquals(
+        2,
+        IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
+            .map(c -> Printable.columns(Character.toString(c)))
+            .max()
+            .orElseThrow());
+  }
 
   @ParameterizedTest
   @CsvSource({

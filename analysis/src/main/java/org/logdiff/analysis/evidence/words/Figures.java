@@ -14,7 +14,14 @@ public final class Figures {
 
   /** As in {@code 1200} and {@code 18,420}: four digits can be read without a comma. */
   public static String number(long number) {
-    return number < 10_000 ? Long.toString(number) : String.format(Locale.ROOT, "%,d", number);
+    if (number < 10_000) {
+      return Long.toString(number);
+    }
+    StringBuilder digits = new StringBuilder().append(number);
+    for (int at = digits.length() - 3; at > 0; at -= 3) {
+      digits.insert(at, ',');
+    }
+    return digits.toString();
   }
 
   /** For a noun whose plural ends in a plain s. */

@@ -1,20 +1,12 @@
 package org.logdiff.analysis.evidence.words;
 
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.regex.Pattern;
 
 /** Times for people: UTC, with milliseconds. */
 public final class Times {
-  private static final DateTimeFormatter UP_TO_MINUTE =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:").withZone(ZoneOffset.UTC);
-
-  private record Minute(long sinceEpoch, String text) {}
-
-  /** The formatter is slow, and neighbouring records are mostly of the same minute. */
-  private static volatile Minute lastMinute = new Minute(-1, "");
-
   /** Of a moment as it is shown. */
   public static final int COLUMNS = 24;
 
@@ -37,13 +29,24 @@ public final class Times {
     if (ms < 0 || ms > LAST_SHOWN_MS) {
       return Long.toString(ms);
     }
-    Minute minute = lastMinute;
-    if (minute.sinceEpoch() != ms / 60_000) {
-      minute = new Minute(ms / 60_000, UP_TO_MINUTE.format(Instant.ofEpochMilli(ms)));
-      lastMinute = minute;
+    // A listing has a time in each row, and DateTimeFormatter takes longer than the rest of the
+    // row.
+    LocalDateTime time = LocalDateTime.ofEpochSecond(ms / 1000, 0, ZoneOffset.UTC);
+    char[] text = "0000-00-00T00:00:00.000Z".toCharArray();
+    putDigits(text, 4, time.getYear());
+    putDigits(text, 7, time.getMonthValue());
+    putDigits(text, 10, time.getDayOfMonth());
+    putDigits(text, 13, time.getHour());
+    putDigits(text, 16, time.getMinute());
+    putDigits(text, 19, time.getSecond());
+    putDigits(text, 23, (int) (ms % 1000));
+    return new String(text);
+  }
+
+  private static void putDigits(char[] text, int end, int number) {
+    for (int at = end - 1, rest = number; rest > 0; at--, rest /= 10) {
+      text[at] = (char) ('0' + rest % 10);
     }
-    String digits = Long.toString(100_000 + ms % 60_000); // the leading 1 keeps the zeros
-    return minute.text() + digits.substring(1, 3) + '.' + digits.substring(3) + 'Z';
   }
 
   /** To the second, as in {@code 2026-11-30 21:41:21 UTC}. */

@@ -9,7 +9,15 @@ class FiguresTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"0|0 keys", "1|1 key", "9999|9999 keys", "10000|10,000 keys"})
+      value = {
+        "0|0 keys",
+        "1|1 key",
+        "9999|9999 keys",
+        "10000|10,000 keys",
+        "999999|999,999 keys",
+        "1000000|1,000,000 keys",
+        "9223372036854775807|9,223,372,036,854,775,807 keys"
+      })
   void aCountHasCommasFromFiveDigitsOn(long count, String words) {
     assertEquals(words, Figures.count(count, "key"));
   }

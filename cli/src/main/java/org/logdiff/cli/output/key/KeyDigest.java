@@ -26,6 +26,11 @@ public final class KeyDigest {
     return ALGORITHM + HexFormat.of().formatHex(hash(key));
   }
 
+  /** The beginning of that, with an even number of digits. */
+  public static String of(Bytes key, int digits) {
+    return ALGORITHM + HexFormat.of().formatHex(hash(key), 0, digits / 2);
+  }
+
   /** {@value #HASH_BYTES} bytes. */
   public static byte[] hash(Bytes key) {
     return SHA_256.get().digest(key.toArray());

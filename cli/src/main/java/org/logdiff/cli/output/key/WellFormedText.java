@@ -15,9 +15,19 @@ public final class WellFormedText {
   /** Empty if the bytes are not well-formed UTF-8. */
   public static Optional<String> of(Bytes bytes) {
     byte[] array = bytes.toArray();
-    return new Test().isWellFormed(array, 0, array.length)
+    return isAscii(array) || new Test().isWellFormed(array, 0, array.length)
         ? Optional.of(new String(array, StandardCharsets.UTF_8))
         : Optional.empty();
+  }
+
+  /** Spares most text the making of a decoder. */
+  private static boolean isAscii(byte[] array) {
+    for (byte each : array) {
+      if (each < 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Tells it of one after another. Not for use by several threads. */

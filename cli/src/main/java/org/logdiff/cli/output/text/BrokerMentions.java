@@ -33,6 +33,9 @@ public final class BrokerMentions {
   }
 
   private String completed(String text, boolean isSentence) {
+    if (!text.contains("broker") && !text.contains("node")) {
+      return text; // the pattern is slow, and each line of a long listing comes here
+    }
     return NODE_ID
         .matcher(text)
         .replaceAll(name -> Matcher.quoteReplacement(completed(text, name, isSentence)));

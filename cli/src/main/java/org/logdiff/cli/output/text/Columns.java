@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.logdiff.cli.console.Paint.Style;
-import org.logdiff.cli.console.Printable;
 
 /** A table whose columns are as wide as their cells. */
 public final class Columns {
@@ -33,7 +32,7 @@ public final class Columns {
     int[] widths = new int[alignments.length()];
     for (String[] row : rows) {
       for (int i = 0; i < widths.length; i++) {
-        widths[i] = Math.max(widths[i], Printable.columns(page.shown(row[i])));
+        widths[i] = Math.max(widths[i], page.columns(row[i]));
       }
     }
     return widths;
@@ -41,16 +40,17 @@ public final class Columns {
 
   public void render(Page page, int indent) throws IOException {
     int[] widths = widths(page);
+    StringBuilder line = new StringBuilder();
     for (int r = 0; r < rows.size(); r++) {
-      StringBuilder line = new StringBuilder(" ".repeat(indent));
+      line.setLength(0);
+      line.repeat(' ', indent);
       for (int i = 0; i < widths.length; i++) {
         String cell = rows.get(r)[i];
-        String fill = " ".repeat(widths[i] - Printable.columns(page.shown(cell)));
-        line.append(alignments.charAt(i) == 'r' ? fill + cell : cell + fill).append("  ");
+        int fill = widths[i] - page.columns(cell);
+        int before = alignments.charAt(i) == 'r' ? fill : 0;
+        line.repeat(' ', before).append(cell).repeat(' ', fill - before + 2);
       }
-      page.row(
-          List.of(
-              new Page.Piece(r == 0 ? Style.FAINT : Style.PLAIN, line.toString().stripTrailing())));
+      page.row(r == 0 ? Style.FAINT : Style.PLAIN, line.toString().stripTrailing());
     }
   }
 }

@@ -66,6 +66,11 @@ public final class Page {
     return printable.text(raw);
   }
 
+  /** How many columns a text takes when it is shown. */
+  public int columns(String raw) {
+    return printable.shownColumns(raw);
+  }
+
   /** A hint for a row or for text whose spaces count. Paragraphs and headings spell their own. */
   public String spelled(String hint) {
     return printable.spelled(hint);
@@ -172,6 +177,11 @@ public final class Page {
       line.append(paint.apply(piece.style(), printable.text(piece.text())));
     }
     emit(line.toString());
+  }
+
+  /** The same for a line in one style. */
+  public void row(Style style, String text) throws IOException {
+    emit(paint.apply(style, printable.text(text)));
   }
 
   private void emit(String line) throws IOException {

@@ -10,7 +10,7 @@ import org.logdiff.format.Bytes;
 
 /** Keys and values in a phrase: escaped, and cut at a stated width. */
 public final class ShownBytes {
-  private static final int HASH_SHOWN = "sha256:".length() + 16;
+  private static final int HASH_DIGITS = 16;
 
   private static final int MESSAGE_FACTOR = 16;
 
@@ -27,35 +27,36 @@ public final class ShownBytes {
 
   /** Size and hash. */
   public String hidden(Bytes bytes) {
-    return Figures.count(bytes.length(), "byte")
-        + " "
-        + KeyDigest.of(bytes).substring(0, HASH_SHOWN)
-        + "...";
+    return Figures.count(bytes.length(), "byte") + " " + KeyDigest.of(bytes, HASH_DIGITS) + "...";
   }
 
   /** In quotes, with the size if some of it is cut off. */
   public String shown(Bytes bytes) {
-    boolean whole = cut == 0 || bytes.length() <= cut;
-    Bytes part = whole ? bytes : Bytes.copyOf(bytes.toArray(), 0, cut);
-    Optional<String> text = whole ? WellFormedText.of(part) : Optional.empty();
-    return text.map(printable::quoted).orElseGet(() -> quoted(part))
-        + (whole ? "" : "... (" + cut + " of " + bytes.length() + " bytes)");
+    if (cut == 0 || bytes.length() <= cut) {
+      return WellFormedText.of(bytes).map(printable::quoted).orElseGet(() -> quoted(bytes));
+    }
+    return quoted(Bytes.copyOf(bytes.toArray(), 0, cut))
+        + ("... (" + cut + " of " + bytes.length() + " bytes)");
   }
 
   /** As JSON if it was decoded, and otherwise in quotes; the decoder's note follows. */
   public String shown(Bytes bytes, DecodedField decoded) {
-    return decoded
+    String text =
+        decoded
             .translation()
             .map(this::message)
             .or(() -> decoded.json().map(this::decoded))
-            .orElseGet(() -> shown(bytes))
-        + decoded.note().map(note -> " (" + printable.text(note) + ")").orElse("");
+            .orElseGet(() -> shown(bytes));
+    return withRemark(text, decoded.note());
   }
 
   /** The same, followed by the format and the schema. */
   public String shownWithSource(Bytes bytes, DecodedField decoded) {
-    return shown(bytes, decoded)
-        + decoded.source().map(source -> " (" + printable.text(source) + ")").orElse("");
+    return withRemark(shown(bytes, decoded), decoded.source());
+  }
+
+  private String withRemark(String text, Optional<String> remark) {
+    return remark.isEmpty() ? text : text + " (" + printable.text(remark.get()) + ")";
   }
 
   /** A decoded text, without quotes. */

@@ -16,13 +16,14 @@ public final class Wrapping {
 
   /** Breaks between words, and within those that are longer than a line. */
   public static List<String> of(String text, int width) {
+    String trimmed = text.trim();
+    if (Printable.fits(text, width)) {
+      return List.of(
+          trimmed.contains("  ") ? String.join(" ", BETWEEN_WORDS.split(trimmed, 0)) : trimmed);
+    }
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
-    String[] words = BETWEEN_WORDS.split(text.trim(), 0);
-    if (Printable.columns(text) <= width) {
-      return List.of(String.join(" ", words));
-    }
-    for (String word : words) {
+    for (String word : BETWEEN_WORDS.split(trimmed, 0)) {
       if (!line.isEmpty() && Printable.columns(line) + 1 + Printable.columns(word) > width) {
         lines.add(line.toString());
         line.setLength(0);
@@ -40,7 +41,7 @@ public final class Wrapping {
 
   /** Breaks after spaces, all of which count, and within words that are longer than a line. */
   public static List<String> keepingSpaces(String text, int width) {
-    if (Printable.columns(text) <= width) {
+    if (Printable.fits(text, width)) {
       return List.of(text);
     }
     List<String> lines = new ArrayList<>();
@@ -62,7 +63,7 @@ public final class Wrapping {
   public static List<String> ofOneWord(String word, int width) {
     List<String> lines = new ArrayList<>();
     String rest = word;
-    while (!rest.isEmpty() && Printable.columns(rest) > width) {
+    while (!rest.isEmpty() && !Printable.fits(rest, width)) {
       int end = fitting(rest, width);
       int slash = rest.lastIndexOf('/', end - 1);
       if (slash >= end / 2) {
