@@ -40,6 +40,22 @@ public final class Bytes {
     return Arrays.copyOf(array, array.length); // clone() is a call into the JVM in a short run
   }
 
+  /** The first index from {@code from} on at which other bytes lie; -1 if there is none. */
+  public int indexOf(Bytes part, int from) {
+    byte[] sought = part.array;
+    for (int at = from; at <= array.length - sought.length; at++) {
+      if ((sought.length == 0 || array[at] == sought[0]) && part.isAt(array, at, sought.length)) {
+        return at;
+      }
+    }
+    return -1;
+  }
+
+  /** Whether a range of an array has these bytes. */
+  public boolean isAt(byte[] source, int from, int length) {
+    return length == array.length && Arrays.equals(array, 0, length, source, from, from + length);
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof Bytes that && Arrays.equals(array, that.array);

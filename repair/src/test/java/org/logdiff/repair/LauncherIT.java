@@ -568,7 +568,7 @@ class LauncherIT {
 
   /** A search in the shell decodes every record, which a comparison does not. */
   @ParameterizedTest
-  @CsvSource({"diff,false", "shell,true"})
+  @CsvSource({"diff,false", "shell,true", "key,true"})
   void theShellGetsTheSecondCompilerForSmallerLogs(String command, boolean isUsed)
       throws Exception {
     Path home = fakeJava("25");

@@ -16,7 +16,12 @@ import org.logdiff.format.message.RecordReading;
 public final class KeyFilter {
   private static final String HEX = "0x";
 
-  private final Predicate<Bytes> test;
+  /** Tests a key where it lies, because a search passes every key of a log through here. */
+  private interface Test {
+    boolean accepts(byte[] array, int at, int length);
+  }
+
+  private final Test test;
 
   /** Null unless the keys are looked for by one. */
   private final Pattern pattern;
@@ -24,11 +29,11 @@ public final class KeyFilter {
   /** Null unless keys are also found in another way than by their bytes. */
   private final RecordFilter alternative;
 
-  private KeyFilter(Predicate<Bytes> test) {
+  private KeyFilter(Test test) {
     this(test, null, null);
   }
 
-  private KeyFilter(Predicate<Bytes> test, Pattern pattern, RecordFilter alternative) {
+  private KeyFilter(Test test, Pattern pattern, RecordFilter alternative) {
     this.alternative = alternative;
     this.test = test;
     this.pattern = pattern;
@@ -36,7 +41,7 @@ public final class KeyFilter {
 
   /** Those that pass a test. */
   public static KeyFilter of(Predicate<Bytes> test) {
-    return new KeyFilter(test);
+    return new KeyFilter((array, at, length) -> test.test(Bytes.copyOf(array, at, length)));
   }
 
   /**
@@ -47,16 +52,17 @@ public final class KeyFilter {
    */
   public static KeyFilter parse(String text) {
     if (text.startsWith(HEX)) {
-      return new KeyFilter(Bytes.copyOf(HexFormat.of().parseHex(text.substring(2)))::equals);
+      return new KeyFilter(Bytes.copyOf(HexFormat.of().parseHex(text.substring(2)))::isAt);
     }
     if (text.length() > 1 && text.startsWith("/") && text.endsWith("/")) {
       Pattern pattern = Pattern.compile(text.substring(1, text.length() - 1));
       return new KeyFilter(
-          key -> pattern.matcher(new String(key.toArray(), StandardCharsets.UTF_8)).find(),
+          (array, at, length) ->
+              pattern.matcher(new String(array, at, length, StandardCharsets.UTF_8)).find(),
           pattern,
           null);
     }
-    return new KeyFilter(Bytes.ofUtf8(text)::equals);
+    return new KeyFilter(Bytes.ofUtf8(text)::isAt);
   }
 
   /**
@@ -69,8 +75,8 @@ public final class KeyFilter {
     }
     return pattern == null
         ? Stream.concat(Stream.of(key.get().text()), key.get().parts().stream().limit(1))
-            .map(Bytes::ofUtf8)
-            .anyMatch(test)
+            .map(text -> text.getBytes(StandardCharsets.UTF_8))
+            .anyMatch(bytes -> matches(bytes, 0, bytes.length))
         : pattern.matcher(key.get().text()).find()
             || pattern.matcher(MessageText.of(reading.key().orElseThrow(), true)).find();
   }
@@ -87,6 +93,6 @@ public final class KeyFilter {
   }
 
   public boolean matches(byte[] array, int at, int length) {
-    return length >= 0 && test.test(Bytes.copyOf(array, at, length));
+    return length >= 0 && test.accepts(array, at, length);
   }
 }

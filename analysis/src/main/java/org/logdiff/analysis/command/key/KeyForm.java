@@ -3,6 +3,7 @@ package org.logdiff.analysis.command.key;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
 
@@ -44,6 +45,11 @@ public record KeyForm(
     boolean spellsNull(String topic, Bytes value, List<RecordHeader> headers);
   }
 
+  /** A key whose bytes mean themselves. */
+  public static KeyForm plain(Bytes bytes, List<RecordHeader> headers) {
+    return new KeyForm(bytes, bytes, Kind.PLAIN, Optional.empty(), Optional.empty(), 0, headers);
+  }
+
   /** The bytes that a serializer without a schema id writes for this decoded key. */
   Optional<Bytes> withoutPrefix() {
     if (kind != Kind.DECODED || prefixBytes == 0) {
@@ -70,6 +76,15 @@ public record KeyForm(
     return withoutPrefix()
         .map(rest -> List.of(meaning, bytes, rest))
         .orElse(List.of(meaning, bytes));
+  }
+
+  /**
+   * Whether a set has one of the {@link #aliases}. Each key of a log is asked, so it makes no list.
+   */
+  boolean hasAliasIn(Set<Bytes> wanted) {
+    return wanted.contains(bytes)
+        || (kind != Kind.PLAIN
+            && (wanted.contains(meaning) || withoutPrefix().filter(wanted::contains).isPresent()));
   }
 
   /** Whether it is more than a guess that both are the same key. */

@@ -46,17 +46,25 @@ final class PlacementSample {
   /** Those with the lowest hashes, so that a key counts once however often it was written. */
   private final TreeMap<Long, Placed> keys = new TreeMap<>();
 
+  /** The highest rank in the sample, once it is full. Nearly all keys are dismissed by it. */
+  private long rankLimit = Long.MAX_VALUE;
+
   void add(Bytes key, int partition) {
-    long rank = KeyHash.of(key.toArray(), 0, key.length()).low() + partition;
-    if (keys.size() < MOST_KEYS || rank < keys.lastKey()) {
-      keys.computeIfAbsent(
-          rank,
-          any ->
-              new Placed(
-                  Stream.of(Partitioner.values()).map(each -> each.hash(key)).toList(), partition));
-      if (keys.size() > MOST_KEYS) {
-        keys.pollLastEntry();
-      }
+    long rank = KeyHash.of(key).low() + partition;
+    if (rank <= rankLimit) {
+      add(rank, key, partition);
+    }
+  }
+
+  private void add(long rank, Bytes key, int partition) {
+    keys.computeIfAbsent(
+        rank,
+        any ->
+            new Placed(
+                Stream.of(Partitioner.values()).map(each -> each.hash(key)).toList(), partition));
+    if (keys.size() > MOST_KEYS) {
+      keys.pollLastEntry();
+      rankLimit = keys.lastKey();
     }
   }
 

@@ -2,7 +2,6 @@ package org.logdiff.analysis.command.key;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,9 +134,12 @@ final class ReplicaScan implements BatchWalk.Visitor {
     if (key.kind() == KeyForm.Kind.DECODED && key.schema().isPresent()) {
       newestWithSchema = key;
     }
-    if (Collections.disjoint(aliases, key.aliases()) && !traces.containsKey(key.bytes())) {
-      return;
+    if (key.hasAliasIn(aliases) || traces.containsKey(key.bytes())) {
+      addWrite(batch, record, key);
     }
+  }
+
+  private void addWrite(SegmentCursor batch, RecordCursor record, KeyForm key) {
     KeyTrace trace = traces.computeIfAbsent(key.bytes(), any -> new KeyTrace(key));
     Write write =
         new Write(

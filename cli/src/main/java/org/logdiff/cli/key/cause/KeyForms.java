@@ -40,9 +40,13 @@ public final class KeyForms implements KeyForm.Reader {
 
   @Override
   public KeyForm key(String topic, Bytes key, List<RecordHeader> headers) {
-    if (InternalTopic.of(topic).isPresent()) {
-      return new KeyForm(key, key, Kind.PLAIN, Optional.empty(), Optional.empty(), 0, headers);
-    }
+    boolean mayBeEncoded = decoder.mayHaveSchema(Part.KEY, key, headers) || beginsAsJson(key);
+    return mayBeEncoded && InternalTopic.of(topic).isEmpty()
+        ? decoded(topic, key, headers)
+        : KeyForm.plain(key, headers);
+  }
+
+  private KeyForm decoded(String topic, Bytes key, List<RecordHeader> headers) {
     DecodedField decoded = decoder.translate(Part.KEY, topic, key, headers);
     Optional<SchemaPrefix> prefix = SchemaPrefix.ofKey(key, headers);
     Optional<Bytes> meaning = decoded.json().flatMap(KeyForms::tree).map(KeyForms::meaning);
@@ -106,13 +110,19 @@ public final class KeyForms implements KeyForm.Reader {
 
   /** An object, an array or a string. */
   private static Optional<JsonNode> json(Bytes bytes) {
-    int first = 0;
-    while (first < bytes.length() && bytes.at(first) == ' ') {
-      first++;
-    }
-    return first < bytes.length() && "{[\"".indexOf(bytes.at(first)) >= 0
+    return beginsAsJson(bytes)
         ? WellFormedText.of(bytes).flatMap(KeyForms::tree)
         : Optional.empty();
+  }
+
+  private static boolean beginsAsJson(Bytes bytes) {
+    for (int at = 0; at < bytes.length(); at++) {
+      byte next = bytes.at(at);
+      if (next != ' ') {
+        return next == '{' || next == '[' || next == '"';
+      }
+    }
+    return false;
   }
 
   private static Optional<JsonNode> tree(String text) {

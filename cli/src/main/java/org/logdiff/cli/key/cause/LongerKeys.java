@@ -1,6 +1,5 @@
 package org.logdiff.cli.key.cause;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
 import org.logdiff.analysis.evidence.words.Words;
@@ -14,26 +13,23 @@ import org.logdiff.format.privacy.Shown;
 public final class LongerKeys {
   private static final int MOST_NAMED = 3;
 
-  private final String text;
+  private final Bytes text;
   private final Set<TopicPartition> partitions = new TreeSet<>();
   private boolean isJsonString;
 
   public LongerKeys(Bytes typed) {
-    text = characters(typed);
+    text = typed;
   }
 
-  private static String characters(Bytes bytes) {
-    return new String(bytes.toArray(), StandardCharsets.ISO_8859_1);
-  }
-
-  public void note(TopicPartition partition, Bytes bytes) {
-    if (text.isEmpty() || bytes.length() <= text.length()) {
+  /** Each key of a log comes here, so no string is made of it. */
+  public void note(TopicPartition partition, Bytes key) {
+    int length = text.length();
+    if (length == 0 || key.length() <= length) {
       return;
     }
-    String key = characters(bytes);
-    for (int at = key.indexOf(text); at >= 0; at = key.indexOf(text, at + 1)) {
-      char before = at == 0 ? ' ' : key.charAt(at - 1);
-      char after = at + text.length() == key.length() ? ' ' : key.charAt(at + text.length());
+    for (int at = key.indexOf(text, 0); at >= 0; at = key.indexOf(text, at + 1)) {
+      int before = at == 0 ? ' ' : Byte.toUnsignedInt(key.at(at - 1));
+      int after = at + length == key.length() ? ' ' : Byte.toUnsignedInt(key.at(at + length));
       // Whoever asks for user-1 does not mean user-10.
       if (!Character.isLetterOrDigit(before) && !Character.isLetterOrDigit(after)) {
         partitions.add(partition);

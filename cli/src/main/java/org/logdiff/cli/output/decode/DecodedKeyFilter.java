@@ -43,9 +43,11 @@ final class DecodedKeyFilter implements RecordFilter {
     if (isNumber && key.json().isEmpty() && NumberKeys.isOne(record)) {
       return false; // it was compared as a number
     }
-    key.doubt().ifPresent(why -> doubts.putIfAbsent(topic, why));
+    if (key.doubt().isPresent()) {
+      doubts.putIfAbsent(topic, key.doubt().get());
+    }
     if (asJson.isEmpty()) {
-      return key.json().filter(this::matchesText).isPresent();
+      return key.json().isPresent() && matchesText(key.json().get());
     }
     Bytes bytes = Bytes.copyOf(record.array(), record.keyAt(), record.keyLength());
     if (key == DecodedField.NOTHING) {

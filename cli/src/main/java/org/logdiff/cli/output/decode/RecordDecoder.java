@@ -130,12 +130,16 @@ public final class RecordDecoder {
     }
     Bytes bytes = data.get();
     List<RecordHeader> headers = item.record().headers();
-    return mayHaveSchema(part, !headers.isEmpty(), bytes.length() > 0 ? bytes.at(0) : -1)
+    return mayHaveSchema(part, bytes, headers)
         ? decode(part, RecordFilter.topicOf(item.file()), bytes, headers)
         : plainJson(bytes);
   }
 
   /** Spares most plain records any further work. */
+  public boolean mayHaveSchema(Part part, Bytes data, List<RecordHeader> headers) {
+    return mayHaveSchema(part, !headers.isEmpty(), data.length() > 0 ? data.at(0) : -1);
+  }
+
   private boolean mayHaveSchema(Part part, boolean hasHeaders, byte first) {
     return hasHeaders || SchemaId.isMagic(first) || types.of(part).isPresent();
   }
