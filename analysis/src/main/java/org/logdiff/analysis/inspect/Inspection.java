@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.replica.intake.Intake;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
@@ -27,6 +28,12 @@ public final class Inspection {
   private final InspectionRequest request;
   private final InspectionListener listener;
 
+  /** The segments of a partition, or a single file. */
+  record Log(List<LogPart> parts, Path directory) {}
+
+  /** Is told each log before it is shown. */
+  private Consumer<Log> logs = log -> {};
+
   private Inspection(EvidenceView view, InspectionRequest request, InspectionListener listener) {
     this.view = view;
     this.request = request;
@@ -41,10 +48,30 @@ public final class Inspection {
   /** As {@link #run(InspectionRequest, InspectionListener)}, in the view of a run. */
   public static void run(
       EvidenceView view, InspectionRequest request, InspectionListener listener) {
+    new Inspection(view, request, listener).paths();
+  }
+
+  /**
+   * Shows the logs that an earlier call has found at the request's paths, because listing thousands
+   * of segments takes longer than reading a few batches.
+   *
+   * @param known if it is empty, the paths are inspected and their logs are added
+   */
+  static void run(
+      EvidenceView view, InspectionRequest request, InspectionListener listener, List<Log> known) {
     Inspection inspection = new Inspection(view, request, listener);
+    if (known.isEmpty()) {
+      inspection.logs = known::add;
+      inspection.paths();
+    } else {
+      known.forEach(log -> inspection.log(log.parts(), log.directory()));
+    }
+  }
+
+  private void paths() {
     for (String given : request.paths()) {
       if (listener.wantsMore()) {
-        inspection.given(given);
+        given(given);
       }
     }
   }
@@ -298,6 +325,7 @@ public final class Inspection {
   }
 
   private void log(List<LogPart> parts, Path directory) {
+    logs.accept(new Log(parts, directory));
     Optional<InternalTopic> topic =
         request.readsPayloads() ? topic(parts, directory) : Optional.empty();
     new LogInspection(view, request, topic, listener).show(parts);

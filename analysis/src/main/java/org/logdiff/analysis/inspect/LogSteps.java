@@ -1,5 +1,6 @@
 package org.logdiff.analysis.inspect;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,17 +12,21 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.evidence.replica.Unreadable;
+import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Goes from one entry of a log to another. The indexes lead there; what is not on the way is not
- * read.
+ * read. The segments are listed once, so each command needs steps of its own.
  */
 public final class LogSteps {
   private final EvidenceView view;
   private final Path place;
   private final BooleanSupplier wantsMore;
   private final Reading reading;
+  private final List<Inspection.Log> logs = new ArrayList<>();
+  private final StoredBatches stored;
   private final List<String> failures = new ArrayList<>();
   private final Set<Item> damageMet = new LinkedHashSet<>();
 
@@ -39,6 +44,7 @@ public final class LogSteps {
     this.place = place;
     this.wantsMore = wantsMore;
     this.reading = reading;
+    stored = new StoredBatches(view);
   }
 
   /** Receives each {@link InspectionListener#passed}. */
@@ -69,12 +75,6 @@ public final class LogSteps {
         most);
   }
 
-  /** The entries from one offset to another, both inclusive. */
-  public List<LogEntry> within(long first, long last) {
-    return entries(
-        wanted(first, last, false, Set.of(), Optional.empty()), entry -> true, Integer.MAX_VALUE);
-  }
-
   /** Up to so many transaction markers and unreadable batches from an offset on, ascending. */
   public List<LogEntry> markersFrom(long offset, int most) {
     return entries(
@@ -97,6 +97,19 @@ public final class LogSteps {
         Optional.empty(),
         new BatchVisit(batch -> batches.add(batch) && batches.size() < most));
     return batches;
+  }
+
+  /**
+   * A cursor before the first record of one of {@link #batchesFrom}, which is valid until the next
+   * call. Empty if the batch is too large, or cannot be read any more.
+   */
+  public Optional<RecordCursor> recordsOf(Item.Batch batch) {
+    try {
+      return batch.isOversized() ? Optional.empty() : Optional.of(stored.open(batch));
+    } catch (IOException e) {
+      failures.add(Unreadable.why(e));
+      return Optional.empty();
+    }
   }
 
   /** Up to so many of a key's latest records, descending. */
@@ -241,7 +254,8 @@ public final class LogSteps {
             false,
             Optional.empty(),
             false),
-        listener);
+        listener,
+        logs);
   }
 
   /** Tells batches from the entries that they head. */

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.console.Interruption;
@@ -107,11 +108,20 @@ final class ListedRows {
   private AlignedBatches.Row nextStored() {
     for (AlignedBatches.Row row = aligned.next(); row != null; row = aligned.next()) {
       if (window.takes().test(row.offsets())
-          && row.batches().values().stream().anyMatch(filter::takes)
+          && isTaken(row)
           && (!filter.isOnlyDiffering() || likeness(row) != AlignedBatches.Likeness.SAME)) {
         return row;
       }
     }
     return null;
+  }
+
+  private boolean isTaken(AlignedBatches.Row row) {
+    for (Item.Batch copy : row.batches().values()) {
+      if (filter.takes(copy)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -1,6 +1,7 @@
 package org.logdiff.cli.shell;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -41,6 +42,8 @@ final class ReplicaLists {
   private static final int MARKERS_READ_AT_ONCE = 256;
   private static final List<String> ORIGIN = List.of("producer", "time (UTC)");
 
+  private static final String LONG_ALIGNMENTS = "rllrrrlrll";
+
   /** From this width on, the long form has the producer and the time too. */
   private static final int WIDE_COLUMNS = 110;
 
@@ -53,6 +56,7 @@ final class ReplicaLists {
   private final ListedRows.Source source;
   private final Map<Integer, Optional<LogExtent>> extents = new HashMap<>();
   private final Map<Integer, Map<Long, LogEntry>> markersAhead = new HashMap<>();
+  private final Map<Path, String> segmentNames = new HashMap<>();
   private final Set<String> failures = new LinkedHashSet<>();
   private ListedRows rows;
   private int most;
@@ -297,14 +301,13 @@ final class ReplicaLists {
     tables(
         "r" + "l".repeat(names.size() + 2),
         Stream.of(List.of("offsets"), names, ORIGIN).flatMap(List::stream).toList(),
-        (row, cells) ->
-            List.of(
-                Stream.of(
-                        List.of(offsets(row)),
-                        cells,
-                        origin(row.batches().get(row.batches().firstKey())))
-                    .flatMap(List::stream)
-                    .toList()));
+        (row, cells) -> {
+          List<String> line = new ArrayList<>();
+          line.add(offsets(row));
+          line.addAll(cells);
+          line.addAll(origin(row.firstBatch()));
+          return List.of(line);
+        });
   }
 
   /** A line for each replica, because each has the batch in another place and size. */
@@ -324,19 +327,24 @@ final class ReplicaLists {
       headings.addAll(ORIGIN);
     }
     tables(
-        "rllrrrlrll".substring(0, headings.size()),
+        LONG_ALIGNMENTS.substring(0, headings.size()),
         headings,
         (row, cells) ->
             IntStream.range(0, logs.size())
-                .mapToObj(i ->
-                    Stream.of(
-                            Stream.of(offsets(row), names.get(i), cells.get(i)),
-                            Stream.ofNullable(row.batches().get(i)).flatMap(ReplicaLists::storage),
-                            Collections.nCopies(headings.size(), "").stream())
-                        .flatMap(part -> part)
-                        .limit(headings.size())
-                        .toList())
+                .mapToObj(i -> lineOfCopy(row, i, cells.get(i)).subList(0, headings.size()))
                 .toList());
+  }
+
+  /** All cells that the widest table has. */
+  private List<String> lineOfCopy(AlignedBatches.Row row, int replica, String cell) {
+    List<String> line = new ArrayList<>(List.of(offsets(row), names.get(replica), cell));
+    Item.Batch batch = row.batches().get(replica);
+    if (batch != null) {
+      line.addAll(storage(batch));
+      line.addAll(origin(batch));
+    }
+    line.addAll(Collections.nCopies(LONG_ALIGNMENTS.length() - line.size(), ""));
+    return line;
   }
 
   /**
@@ -348,19 +356,24 @@ final class ReplicaLists {
       BiFunction<AlignedBatches.Row, List<String>, List<List<String>>> lines)
       throws IOException {
     Set<Character> marks = new HashSet<>();
+    Page page = page();
     AlignedBatches.Row row = next();
     while (row != null) {
       Columns table = new Columns(alignments, headings.toArray(String[]::new));
       List<MissingMarker> lost = new ArrayList<>();
       do {
         List<String> cells = cells(row);
-        cells.forEach(cell -> marks.add(cell.charAt(0)));
-        cells.stream().filter(cell -> cell.endsWith("*")).forEach(any -> marks.add('*'));
+        for (String cell : cells) {
+          marks.add(cell.charAt(0));
+          if (cell.endsWith("*")) {
+            marks.add('*');
+          }
+        }
         lines.apply(row, cells).forEach(line -> table.add(line.toArray(String[]::new)));
         lost.addAll(missingAt(row));
         row = next();
       } while (row != null && listed % ROWS_OF_TABLE != 1);
-      table.render(page(), 0);
+      table.render(page, 0);
       for (MissingMarker marker : lost) {
         page().paragraph(0, marker.sentence());
       }
@@ -384,16 +397,15 @@ final class ReplicaLists {
         header.maxTimestamp() < 0 ? "" : Times.readable(header.maxTimestamp()).replace(" UTC", ""));
   }
 
-  private static Stream<String> storage(Item.Batch batch) {
+  private List<String> storage(Item.Batch batch) {
     RecordBatchHeader header = batch.header();
-    return Stream.concat(
-        Stream.of(
-            Position.shortened(batch.file().getFileName().toString()),
-            Long.toString(batch.position()),
-            Integer.toString(header.sizeBytes()),
-            Compression.of(header.compressionId()).map(Compression::kafkaName).orElse("?"),
-            header.isLegacy() ? "" : Integer.toString(header.partitionLeaderEpoch())),
-        origin(batch).stream());
+    return List.of(
+        segmentNames.computeIfAbsent(
+            batch.file(), file -> Position.shortened(file.getFileName().toString())),
+        Long.toString(batch.position()),
+        Integer.toString(header.sizeBytes()),
+        Compression.of(header.compressionId()).map(Compression::kafkaName).orElse("?"),
+        header.isLegacy() ? "" : Integer.toString(header.partitionLeaderEpoch()));
   }
 
   private List<String> cells(AlignedBatches.Row row) {
@@ -401,7 +413,6 @@ final class ReplicaLists {
         row.batches().isEmpty()
             || (rows.likeness(row) != AlignedBatches.Likeness.CONFLICTING
                 && (row.overlapping().isEmpty() || rowAt(row.offsets()).isSame()));
-    List<String> losers = missingAt(row).stream().map(MissingMarker::replica).toList();
     List<String> cells = new ArrayList<>();
     for (int i = 0; i < logs.size(); i++) {
       cells.add(
@@ -409,9 +420,13 @@ final class ReplicaLists {
               ? (isSame ? "" : "X ")
                   + content(row.batches().get(i))
                   + (row.offsets().first() < places.get(i).storedLogStart().orElse(0) ? "*" : "")
-              : losers.contains(names.get(i)) ? "MISSING" : word(cellWithoutBatch(row, i), row));
+              : hasLostMarker(row, names.get(i)) ? "MISSING" : word(cellWithoutBatch(row, i), row));
     }
     return cells;
+  }
+
+  private boolean hasLostMarker(AlignedBatches.Row row, String replica) {
+    return missingAt(row).stream().map(MissingMarker::replica).anyMatch(replica::equals);
   }
 
   /** At the offset of a lost marker, the other replicas can have its emptied batch. */

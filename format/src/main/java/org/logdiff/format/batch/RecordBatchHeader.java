@@ -108,6 +108,15 @@ public record RecordBatchHeader(
         BigEndian.getInt(bytes, at + RECORDS_COUNT_POSITION));
   }
 
+  /** Whether a batch with this header lies there; the caller has made sure that its size fits. */
+  public boolean isAt(byte[] bytes, int at) {
+    return bytes[at + MAGIC_POSITION] == magic
+        && equals(
+            isLegacy()
+                ? LegacyMessage.header(bytes, at, baseOffset, recordsCount)
+                : read(bytes, at));
+  }
+
   /**
    * The fields of a header with their bytes, in the order of the layout; of a message of magic 0 or
    * 1 those that it has.
