@@ -173,6 +173,11 @@ final class Explanations {
     }
 
     @Override
+    public void passed(long offset, long bytes) {
+      user.passed(offset, bytes);
+    }
+
+    @Override
     public boolean wantsMore() {
       return user.wantsMore() && subjects.size() < MOST_RECORDS;
     }

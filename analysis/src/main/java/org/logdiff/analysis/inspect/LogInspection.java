@@ -62,6 +62,7 @@ final class LogInspection {
         while (cursor.next() != null && listener.wantsMore()) {
           if (cursor.kind() == SpanKind.BATCH) {
             built.see(cursor);
+            listener.passed(cursor.lastOffset(), cursor.length());
           }
         }
       } catch (IOException e) {

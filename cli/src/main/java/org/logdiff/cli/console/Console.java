@@ -328,7 +328,13 @@ public final class Console {
 
   /** Draws progress if complaints go to a terminal. */
   public ProgressLine progress() {
+    results.announceOutput(); // there is only one line to draw on
     return new ProgressLine(errIsTerminal, err, printable, interruption);
+  }
+
+  /** Sets what is done before results or complaints are written. */
+  void beforeOutput(Runnable action) {
+    results.beforeOutput(action);
   }
 
   /** Says on one line what went wrong. */
@@ -412,6 +418,7 @@ public final class Console {
   private void write(String text) {
     isUnwrittenListed = false;
     out.flush(); // what was said before stays before, should both go to one place
+    results.announceOutput();
     try {
       err.write(text);
       err.flush();

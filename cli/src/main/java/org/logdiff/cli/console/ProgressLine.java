@@ -126,6 +126,13 @@ public final class ProgressLine implements Progress, AutoCloseable {
     }
   }
 
+  /** For a search whose end is not known. It leaves an interruption to the caller. */
+  void read(long bytes) {
+    if (drawn && isDue()) {
+      draw("", () -> "reading, " + Figures.number(bytes / MEBIBYTE) + " MiB so far");
+    }
+  }
+
   /** As in {@code foo-0: finding the causes, 1200 of 18,420 keys}. */
   public static String inWords(String step, long done, long total, String unit) {
     return "%s, %s of %s %s"

@@ -11,6 +11,7 @@ final class ResultStream extends OutputStream {
   private final OutputStream target;
   private volatile boolean dropping;
   private IOException failure;
+  private volatile Runnable beforeOutput = () -> {};
 
   ResultStream(OutputStream target) {
     this.target = target;
@@ -26,6 +27,7 @@ final class ResultStream extends OutputStream {
     if (dropping) {
       return;
     }
+    announceOutput();
     try {
       target.write(bytes, from, length);
       target.flush();
@@ -35,6 +37,15 @@ final class ResultStream extends OutputStream {
         failure = e;
       }
     }
+  }
+
+  void beforeOutput(Runnable action) {
+    beforeOutput = action;
+  }
+
+  /** A complaint is announced too, because it appears on the same screen. */
+  void announceOutput() {
+    beforeOutput.run();
   }
 
   /** Whether what is written still goes anywhere. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.logdiff.analysis.command.compare.HeldReplicas;
 import org.logdiff.analysis.evidence.replica.Unreadable;
@@ -31,6 +32,7 @@ import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ItemRenderer;
+import org.logdiff.cli.console.PauseProgress;
 import org.logdiff.cli.console.Utf8Writer;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.input.cluster.InspectedOffsets;
@@ -245,13 +247,14 @@ public final class InspectCommand extends ConsoleCommand {
       }
     }
     Optional<Decoder> builtIn = Decoder.of(decode);
-    try (ProgramDecoder program = new ProgramDecoder(decode, console::complain)) {
+    try (ProgramDecoder program = new ProgramDecoder(decode, console::complain);
+        PauseProgress progress = new PauseProgress(console)) {
       ValueDecoder decoder =
           builtIn.isEmpty()
               ? program
               : builtIn.get().isAutomatic() ? Decoder.auto(records) : builtIn.get();
       boolean written =
-          output.stream(console, (json, text) -> inspect(decoder, builtIn, json, text));
+          output.stream(console, (json, text) -> inspect(decoder, builtIn, json, text, progress));
       hasFailed |= !written || program.hasFailed();
     }
     return (hasFailed ? ExitStatus.NOT_DONE : ExitStatus.CLEAN).code();
@@ -312,8 +315,14 @@ public final class InspectCommand extends ConsoleCommand {
   }
 
   private void inspect(
-      ValueDecoder decoder, Optional<Decoder> builtIn, Utf8Writer json, Writer text)
+      ValueDecoder decoder,
+      Optional<Decoder> builtIn,
+      Utf8Writer json,
+      Writer text,
+      PauseProgress progress)
       throws IOException {
+    // A format need not end its lines, and other threads write the JSON.
+    LongConsumer onRead = text != null && format == null ? progress::read : bytes -> {};
     boolean showsValues = showValues || !isAutoOrNone(builtIn);
     long atMs = (at == null ? Instant.now() : at).toEpochMilli();
     List<ItemRenderer> renderers = new ArrayList<>();
@@ -328,7 +337,7 @@ public final class InspectCommand extends ConsoleCommand {
       renderers.add(lines);
     }
     if (text != null) {
-      renderers.add(forPeople(text, builtIn, showsValues, atMs));
+      renderers.add(forPeople(text, builtIn, showsValues, atMs, onRead));
     }
     boolean showsDecoded = showsValues && form(builtIn) != DecodedForm.PLAIN_TEXT;
     boolean isDecoded = showsDecoded || selection.searchesValues();
@@ -344,20 +353,22 @@ public final class InspectCommand extends ConsoleCommand {
             explain,
             Optional.ofNullable(payload),
             summary || format != null);
-    Inspection.run(console.view(), request, new Showing(renderers, json != null && text != null));
+    Inspection.run(
+        console.view(), request, new Showing(renderers, json != null && text != null, onRead));
     for (ItemRenderer renderer : renderers) {
       renderer.finished();
     }
   }
 
   private ItemRenderer forPeople(
-      Writer text, Optional<Decoder> builtIn, boolean showsValues, long atMs) {
+      Writer text, Optional<Decoder> builtIn, boolean showsValues, long atMs, LongConsumer onRead) {
     if (format != null) {
       return new FormattedRecords(
           console,
           builtIn.equals(Optional.of(Decoder.SCHEMA)) ? format.decodedBy(records) : format);
     }
-    TransactionOutcomes outcomes = new TransactionOutcomes(console.view(), console::wantsResults);
+    TransactionOutcomes outcomes =
+        new TransactionOutcomes(console.view(), console::wantsResults, onRead);
     if (summary) {
       return new InspectionSummary(text, output.paint(console), console.printable(), outcomes);
     }
@@ -398,10 +409,12 @@ public final class InspectCommand extends ConsoleCommand {
   private final class Showing implements InspectionListener {
     private final List<ItemRenderer> renderers;
     private final boolean fillsFile;
+    private final LongConsumer onRead;
     private final StoredLogStarts logStarts = new StoredLogStarts(console.view());
     private final Set<Path> notedDirectories = new HashSet<>();
 
-    Showing(List<ItemRenderer> renderers, boolean fillsFile) {
+    Showing(List<ItemRenderer> renderers, boolean fillsFile, LongConsumer onRead) {
+      this.onRead = onRead;
       this.renderers = renderers;
       this.fillsFile = fillsFile;
     }
@@ -438,6 +451,11 @@ public final class InspectCommand extends ConsoleCommand {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+    }
+
+    @Override
+    public void passed(long offset, long bytes) {
+      onRead.accept(bytes);
     }
 
     @Override

@@ -20,6 +20,7 @@ import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.compare.script.MisdirectedScript;
 import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.console.PauseProgress;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.input.cluster.FetchedEvidence;
@@ -200,14 +201,18 @@ public final class KeyCommand extends ConsoleCommand {
             config.given(spec.commandLine(), console.view(), brokers),
             forms,
             System.currentTimeMillis());
-    try {
+    try (PauseProgress progress = new PauseProgress(console)) {
+      if (!cluster.isGiven(spec.commandLine())) {
+        inquiry.showProgressTo(progress::read); // a fetch shows its own
+      }
       return listsMisdirected
           ? listMisdirected(brokers, selection, inquiry)
           : trace(
               brokers,
               selection,
               filter,
-              new KeyQuestion(inquiry, forms, KeyArgument.text(key), selection));
+              new KeyQuestion(inquiry, forms, KeyArgument.text(key), selection),
+              progress);
     } catch (IOException e) {
       return refuse(Unreadable.why(e));
     }
@@ -237,7 +242,8 @@ public final class KeyCommand extends ConsoleCommand {
       List<List<Path>> brokers,
       PartitionSelection selection,
       KeyFilter filter,
-      KeyQuestion question)
+      KeyQuestion question,
+      PauseProgress progress)
       throws IOException {
     if (!cluster.isGiven(spec.commandLine())) {
       HashedKeys hashed =
@@ -249,7 +255,8 @@ public final class KeyCommand extends ConsoleCommand {
               selection,
               hashed.addedTo(filter),
               limit,
-              console.brokerNames());
+              console.brokerNames(),
+              progress::read);
       Optional<String> refusal = hashed.refusalFor(found);
       if (refusal.isPresent()) {
         return refuse(refusal.get());

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.logdiff.cli.console.PauseProgress;
 import org.logdiff.cli.option.NearMiss;
 import org.logdiff.cli.option.OffsetSpan;
 import org.logdiff.cli.option.ProducerArgument;
@@ -107,9 +108,15 @@ abstract class BatchesCommand extends SessionCommand {
 
   @Override
   final int run() throws NotHere, IOException {
+    try (PauseProgress progress = new PauseProgress(session().console())) {
+      return list(progress);
+    }
+  }
+
+  private int list(PauseProgress progress) throws NotHere, IOException {
     BatchFilter filter = filter();
     Form form = json.isGiven() ? Form.JSON : isLong ? Form.LONG : Form.SHORT;
-    ReplicaLists lists = new ReplicaLists(session(), filter);
+    ReplicaLists lists = new ReplicaLists(session(), filter, progress);
     int most = most(form, lists.replicaCount());
     boolean isPage = most < Integer.MAX_VALUE;
     Optional<ShownPage> earlier =
@@ -126,7 +133,8 @@ abstract class BatchesCommand extends SessionCommand {
     }
     boolean isInspected =
         form == Form.SHORT && lists.replicaCount() == 1 && filter.takesEveryBatch();
-    int status = isInspected ? inspect(lists, window, most) : lists.print(window, most, form);
+    int status =
+        isInspected ? inspect(lists, window, most, progress) : lists.print(window, most, form);
     Optional<ShownPage> shown = lists.shown(window, form);
     if (isPage) {
       shown.ifPresent(session()::turnTo);
@@ -229,7 +237,8 @@ abstract class BatchesCommand extends SessionCommand {
   }
 
   /** The table of {@code inspect} has each transaction's outcome, and damage in its place. */
-  private int inspect(ReplicaLists lists, Window window, int most) throws NotHere {
+  private int inspect(ReplicaLists lists, Window window, int most, PauseProgress progress)
+      throws NotHere {
     long first = window.offsets().first();
     long last = window.offsets().last();
     if (most < Integer.MAX_VALUE) {
@@ -244,6 +253,7 @@ abstract class BatchesCommand extends SessionCommand {
               .map(shown -> shown.last().last())
               .orElse(last);
     }
+    progress.close(); // the comparison and inspect show their own
     List<String> words = new ArrayList<>(List.of("inspect", "--batches"));
     if (isOfMarkers) {
       new Comparisons(session()).warnOfLostMarkers();

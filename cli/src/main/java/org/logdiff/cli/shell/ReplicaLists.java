@@ -27,6 +27,7 @@ import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.console.Paint.Style;
+import org.logdiff.cli.console.PauseProgress;
 import org.logdiff.cli.option.OffsetSpan;
 import org.logdiff.cli.output.text.Columns;
 import org.logdiff.cli.output.text.Page;
@@ -71,7 +72,7 @@ final class ReplicaLists {
     JSON
   }
 
-  ReplicaLists(ShellSession session, BatchFilter filter) throws NotHere {
+  ReplicaLists(ShellSession session, BatchFilter filter, PauseProgress progress) throws NotHere {
     this.session = session;
     this.filter = filter;
     List<HeldReplica> replicas =
@@ -88,10 +89,11 @@ final class ReplicaLists {
     logs =
         replicas.stream()
             .map(each ->
-                replicas.size() == 1
-                    ? session.steps(each)
-                    : new LogSteps(
-                        session.view(), each.directory(), session.console()::wantsResults))
+                new LogSteps(
+                    session.view(),
+                    replicas.size() == 1 ? session.place(each) : each.directory(),
+                    session.console()::wantsResults,
+                    (offset, bytes) -> progress.read(bytes)))
             .toList();
     missing =
         (filter.isOfMarkers() ? MissingMarker.from(session, filter) : List.<MissingMarker>of())

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.cli.console.PauseProgress;
 import org.logdiff.cli.option.OffsetSpan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -105,11 +106,13 @@ abstract class StepCommand extends ShowingCommand {
       session().see(reached.get().replica(), reached.get().entry());
       BatchFilter all =
           new BatchFilter(false, Optional.empty(), Optional.empty(), List.of(), false);
-      return new ReplicaLists(session(), all)
-          .print(
-              ListedRows.Window.of(new OffsetSpan(offset, offset)),
-              Integer.MAX_VALUE,
-              ReplicaLists.Form.LONG);
+      try (PauseProgress progress = new PauseProgress(session().console())) {
+        return new ReplicaLists(session(), all, progress)
+            .print(
+                ListedRows.Window.of(new OffsetSpan(offset, offset)),
+                Integer.MAX_VALUE,
+                ReplicaLists.Form.LONG);
+      }
     }
     if (reached.isPresent() && unit.equals("batch")) {
       return ShowCommand.inspect(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.logdiff.analysis.inspect.Detail;
 import org.logdiff.analysis.inspect.Inspection;
 import org.logdiff.analysis.inspect.InspectionListener;
@@ -21,9 +22,14 @@ public final class ReplicaRecords implements InspectionListener {
   private final Consumer<Item.LogRecord> records;
   private final Collection<String> gaps;
   private final boolean wantsMarkers;
+  private final LongConsumer onRead;
 
   private ReplicaRecords(
-      Consumer<Item.LogRecord> records, Collection<String> gaps, boolean wantsMarkers) {
+      Consumer<Item.LogRecord> records,
+      Collection<String> gaps,
+      boolean wantsMarkers,
+      LongConsumer onRead) {
+    this.onRead = onRead;
     this.wantsMarkers = wantsMarkers;
     this.records = records;
     this.gaps = gaps;
@@ -40,7 +46,22 @@ public final class ReplicaRecords implements InspectionListener {
       boolean explains,
       Consumer<Item.LogRecord> records,
       Collection<String> gaps) {
-    new ReplicaRecords(records, gaps, false).run(view, directory, selection, explains);
+    new ReplicaRecords(records, gaps, false, bytes -> {}).run(view, directory, selection, explains);
+  }
+
+  /**
+   * The same without the outcomes, for a search that shows its progress.
+   *
+   * @param onRead is told the size of each batch that is passed
+   */
+  public static void search(
+      EvidenceView view,
+      Path directory,
+      Selection selection,
+      Consumer<Item.LogRecord> records,
+      Collection<String> gaps,
+      LongConsumer onRead) {
+    new ReplicaRecords(records, gaps, false, onRead).run(view, directory, selection, false);
   }
 
   /** Hands on the COMMIT and ABORT markers instead. */
@@ -49,7 +70,7 @@ public final class ReplicaRecords implements InspectionListener {
       Path directory,
       Consumer<Item.LogRecord> markers,
       Collection<String> gaps) {
-    new ReplicaRecords(markers, gaps, true).run(view, directory, Selection.ALL, false);
+    new ReplicaRecords(markers, gaps, true, bytes -> {}).run(view, directory, Selection.ALL, false);
   }
 
   private void run(EvidenceView view, Path directory, Selection selection, boolean explains) {
@@ -88,6 +109,11 @@ public final class ReplicaRecords implements InspectionListener {
       gaps.add(
           Shown.path(item.file()) + ": has batches that cannot be read; logdiff check tells where");
     }
+  }
+
+  @Override
+  public void passed(long offset, long bytes) {
+    onRead.accept(bytes);
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +56,7 @@ public final class KeyInquiry {
 
   private SortedMap<TopicPartition, List<ReplicaSource>> held = new TreeMap<>();
   private BiConsumer<TopicPartition, Bytes> everyKey = (partition, key) -> {};
+  private LongConsumer onRead = bytes -> {};
 
   private Optional<GroupLogs> groupLogs = Optional.empty();
 
@@ -124,6 +126,11 @@ public final class KeyInquiry {
   /** Shows the key of every record that {@link #follow} reads to a listener. */
   public void showKeysTo(BiConsumer<TopicPartition, Bytes> listener) {
     everyKey = listener;
+  }
+
+  /** Tells a listener the size of each batch that is read. */
+  public void showProgressTo(LongConsumer listener) {
+    onRead = listener;
   }
 
   /** Takes the groups' offsets from other log dirs than those of the last call. */
@@ -284,7 +291,8 @@ public final class KeyInquiry {
                   witnesses.latestTopic(partition),
                   reader,
                   nowMs,
-                  each -> ShortIsr.of(each, witnesses.metadata(), config)));
+                  each -> ShortIsr.of(each, witnesses.metadata(), config),
+                  bytes -> onRead.accept(bytes)));
     }
     Stream.of(
             held.keySet(),

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.logdiff.analysis.diagnosis.assess.ShortIsr;
 import org.logdiff.analysis.diagnosis.cleaner.CleanerConfig;
@@ -51,6 +52,7 @@ final class TopicSearch {
   private final KeyForm.Reader reader;
   private final long nowMs;
   private final Function<TopicPartition, Optional<ShortIsr>> shortIsrs;
+  private final LongConsumer onRead;
   private final List<StoredKey> stored = new ArrayList<>();
   private final List<TopicFacts.Searched> searched = new ArrayList<>();
   private final Set<String> unread = new LinkedHashSet<>();
@@ -67,7 +69,9 @@ final class TopicSearch {
       Optional<TopicHistory> history,
       KeyForm.Reader reader,
       long nowMs,
-      Function<TopicPartition, Optional<ShortIsr>> shortIsrs) {
+      Function<TopicPartition, Optional<ShortIsr>> shortIsrs,
+      LongConsumer onRead) {
+    this.onRead = onRead;
     this.shortIsrs = shortIsrs;
     this.topic = topic;
     this.configuration = configuration;
@@ -229,7 +233,7 @@ final class TopicSearch {
   /** Returns whether every batch could be read. */
   private boolean walk(ReplicaSource source, Replica replica, BatchWalk.Visitor visitor)
       throws IOException {
-    if (!BatchWalk.walk(replica, 0, visitor)) {
+    if (!BatchWalk.walk(replica, 0, visitor, onRead)) {
       unread(source, "some batches cannot be read");
       return false;
     }

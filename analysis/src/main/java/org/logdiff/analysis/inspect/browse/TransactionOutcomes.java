@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvents;
 import org.logdiff.format.batch.RecordBatchHeader;
@@ -56,6 +57,7 @@ public final class TransactionOutcomes {
   private final EvidenceView view;
   private final BooleanSupplier wantsMore;
   private final int mostMarkers;
+  private LongConsumer onRead = bytes -> {};
   private final SegmentCursor cursor = SegmentCursor.ofHeaders();
   private final Map<Long, NavigableMap<Long, Marker>> markers = new HashMap<>();
   private final Map<Long, Answer> answers = new HashMap<>();
@@ -78,6 +80,15 @@ public final class TransactionOutcomes {
    */
   public TransactionOutcomes(EvidenceView view, BooleanSupplier wantsMore) {
     this(view, wantsMore, MOST_MARKERS);
+  }
+
+  /**
+   * @param onRead is told the bytes that are passed, since an open transaction leads to the log's
+   *     end
+   */
+  public TransactionOutcomes(EvidenceView view, BooleanSupplier wantsMore, LongConsumer onRead) {
+    this(view, wantsMore);
+    this.onRead = onRead;
   }
 
   TransactionOutcomes(EvidenceView view, BooleanSupplier wantsMore, int mostMarkers) {
@@ -178,6 +189,7 @@ public final class TransactionOutcomes {
         long first = s == start.segment() ? start.position() : 0;
         cursor.open(log, base, first, s == end.segment() ? end.position() : log.sizeBytes(), base);
         while (cursor.next() != null) {
+          onRead.accept(cursor.length());
           if (take(s, producerId) || !wantsMore.getAsBoolean()) {
             return new Place(s, cursor.position() + cursor.length());
           }

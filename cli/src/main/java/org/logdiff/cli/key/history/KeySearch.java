@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.logdiff.analysis.advice.repair.ReplicaRecords;
 import org.logdiff.analysis.command.compare.HeldReplicas;
@@ -55,6 +56,7 @@ public record KeySearch(
    * Reads all replicas of the partitions selected.
    *
    * @param limit how many of a key's latest records are kept for each replica
+   * @param onRead is told the size of each batch that is passed
    */
   public static KeySearch run(
       EvidenceView view,
@@ -62,7 +64,8 @@ public record KeySearch(
       PartitionSelection selection,
       KeyFilter key,
       int limit,
-      BrokerNames names) {
+      BrokerNames names,
+      LongConsumer onRead) {
     HeldReplicas held = HeldReplicas.of(view, brokers, names);
     return of(
         view,
@@ -71,7 +74,8 @@ public record KeySearch(
         selection::takes,
         key,
         limit,
-        failures(held, selection));
+        failures(held, selection),
+        onRead);
   }
 
   /** Only counts the selected replicas, and says which partitions are missing. */
@@ -110,7 +114,8 @@ public record KeySearch(
         isWanted,
         key,
         limit,
-        held.failures());
+        held.failures(),
+        bytes -> {});
   }
 
   /** The searches of several parts as one, in the order of the partitions. */
@@ -133,7 +138,8 @@ public record KeySearch(
       Predicate<TopicPartition> isWanted,
       KeyFilter key,
       int limit,
-      List<String> failures) {
+      List<String> failures,
+      LongConsumer onRead) {
     Map<String, List<HeldReplica>> partitions = new LinkedHashMap<>();
     for (HeldReplica replica : held.replicas()) {
       if (isWanted.test(replica.partition())) {
@@ -145,7 +151,7 @@ public record KeySearch(
     Set<String> gaps = new LinkedHashSet<>();
     List<KeyHistory> histories = new ArrayList<>();
     partitions.forEach((name, replicas) ->
-        histories.addAll(histories(view, served, name, replicas, key, limit, gaps)));
+        histories.addAll(histories(view, served, name, replicas, key, limit, gaps, onRead)));
     return new KeySearch(
         histories,
         partitions.values().stream().mapToInt(List::size).sum(),
@@ -160,7 +166,8 @@ public record KeySearch(
       List<HeldReplica> replicas,
       KeyFilter filter,
       int limit,
-      Set<String> gaps) {
+      Set<String> gaps,
+      LongConsumer onRead) {
     Selection selection =
         ReplicaRecords.of(
             Long.MIN_VALUE, Long.MAX_VALUE, Optional.of(filter), OptionalLong.empty());
@@ -188,13 +195,13 @@ public record KeySearch(
                       + " keys match; only the first are shown");
             }
           };
-      ReplicaRecords.read(
+      ReplicaRecords.search(
           view,
           replica.directory(),
           selection,
-          false,
           record -> keep.accept(record, Explained.Outcome.NONE),
-          gaps);
+          gaps,
+          onRead);
       if (own.values().stream().anyMatch(versions -> versions.isTransactional)) {
         own.clear();
         served.read(replica, selection, keep, gaps);

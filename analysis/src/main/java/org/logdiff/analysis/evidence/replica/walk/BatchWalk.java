@@ -1,6 +1,7 @@
 package org.logdiff.analysis.evidence.replica.walk;
 
 import java.io.IOException;
+import java.util.function.LongConsumer;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.Segment;
 import org.logdiff.format.batch.RecordCursor;
@@ -26,6 +27,12 @@ public final class BatchWalk {
    * @throws IOException if the disk fails
    */
   public static boolean walk(Replica replica, long fromOffset, Visitor visitor) throws IOException {
+    return walk(replica, fromOffset, visitor, bytes -> {});
+  }
+
+  /** The same, and tells the size of each span that it passes. */
+  public static boolean walk(Replica replica, long fromOffset, Visitor visitor, LongConsumer onRead)
+      throws IOException {
     long from = Math.max(fromOffset, replica.logStartOffset());
     SegmentCursor batch = new SegmentCursor();
     RecordCursor record = new RecordCursor();
@@ -34,6 +41,7 @@ public final class BatchWalk {
         replica.segments().subList(replica.segmentOf(from), replica.segments().size())) {
       batch.open(segment.log(), segment.baseOffset());
       for (SpanKind kind = batch.next(); kind != null; kind = batch.next()) {
+        onRead.accept(batch.length());
         if (kind != SpanKind.BATCH) {
           isWhole &= kind == SpanKind.PREALLOCATED;
         } else if (batch.lastOffset() >= from
