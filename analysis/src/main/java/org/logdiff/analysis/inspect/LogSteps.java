@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -29,6 +32,9 @@ public final class LogSteps {
   private final StoredBatches stored;
   private final List<String> failures = new ArrayList<>();
   private final Set<Item> damageMet = new LinkedHashSet<>();
+
+  /** The last offset that unreadable bytes may hide, by the first. */
+  private final NavigableMap<Long, Long> hidden = new TreeMap<>();
 
   /**
    * @param place a partition directory, or one {@code .log} file
@@ -60,6 +66,12 @@ public final class LogSteps {
   /** Bytes that could not be read, of what was read so far; some of it may lie before the place. */
   public Set<Item> damageMet() {
     return Collections.unmodifiableSet(damageMet);
+  }
+
+  /** Whether {@link #batchesFrom} has met unreadable bytes where one of these offsets would lie. */
+  public boolean mayHide(long first, long last) {
+    Map.Entry<Long, Long> range = hidden.floorEntry(last);
+    return range != null && range.getValue() >= first;
   }
 
   /** The entry at an offset, be it a record or a batch without records that covers it. */
@@ -95,7 +107,7 @@ public final class LogSteps {
         wanted(offset, Long.MAX_VALUE, false, Set.of(), Optional.empty()),
         Detail.BATCHES,
         Optional.empty(),
-        new BatchVisit(batch -> batches.add(batch) && batches.size() < most));
+        new BatchList(offset, batches, most));
     return batches;
   }
 
@@ -307,7 +319,7 @@ public final class LogSteps {
     }
   }
 
-  private final class BatchVisit extends Listening {
+  private class BatchVisit extends Listening {
     private final Predicate<Item.Batch> visitor;
     private boolean isDone;
 
@@ -337,6 +349,48 @@ public final class LogSteps {
     @Override
     boolean isDone() {
       return isDone;
+    }
+  }
+
+  /** Collects batches, and notes the offsets between those that have damage between them. */
+  private final class BatchList extends BatchVisit {
+    private long nextOffset;
+    private boolean isBehindDamage;
+
+    BatchList(long offset, List<Item.Batch> batches, int most) {
+      super(batch -> batches.add(batch) && batches.size() < most);
+      nextOffset = offset;
+    }
+
+    @Override
+    public void found(Item item) {
+      if (item instanceof Item.Batch batch) {
+        endDamage(batch.header().baseOffset());
+      }
+      super.found(item);
+    }
+
+    /** A batch that ends below the wanted offset is only passed. */
+    @Override
+    public void passed(long offset, long bytes) {
+      endDamage(offset);
+      nextOffset = Math.max(nextOffset, offset + 1);
+      super.passed(offset, bytes);
+    }
+
+    @Override
+    void damaged(Item item) {
+      isBehindDamage = true;
+      hidden.put(nextOffset, Long.MAX_VALUE);
+    }
+
+    private void endDamage(long offset) {
+      if (isBehindDamage && offset > nextOffset) {
+        hidden.put(nextOffset, offset - 1);
+      } else if (isBehindDamage) {
+        hidden.remove(nextOffset);
+      }
+      isBehindDamage = false;
     }
   }
 

@@ -65,6 +65,9 @@ final class ReplicaLists {
   private OffsetRange first;
   private OffsetRange last;
 
+  /** The cells of a row ask for it one after another. Null if none has. */
+  private Neighbourhood.Row lastRead;
+
   /** How the rows are printed. */
   enum Form {
     SHORT,
@@ -438,16 +441,20 @@ final class ReplicaLists {
         : String.valueOf(NeighbourhoodText.mark(cell, false));
   }
 
-  /** The log is read again only where damage or another batch may lie at the row's offsets. */
+  /** The log is read again only where another batch may lie at the row's offsets. */
   private Neighbourhood.Cell cellWithoutBatch(AlignedBatches.Row row, int replica) {
     LogSteps log = logs.get(replica);
-    return row.overlapping().contains(replica)
-            || row.batches().isEmpty()
-            || !log.damageMet().isEmpty()
-            || !log.failures().isEmpty()
-        ? rowAt(row.offsets()).cells().get(replica)
-        : new Neighbourhood.Cell(
-            stateWithoutBatch(replica, row.offsets().first()), Optional.empty());
+    if (row.overlapping().contains(replica)
+        || row.batches().isEmpty()
+        || !log.failures().isEmpty()) {
+      return rowAt(row.offsets()).cells().get(replica);
+    }
+    Neighbourhood.State state = stateWithoutBatch(replica, row.offsets().first());
+    boolean isHidden =
+        state != Neighbourhood.State.BELOW_START
+            && log.mayHide(row.offsets().first(), row.offsets().last());
+    return new Neighbourhood.Cell(
+        isHidden ? Neighbourhood.State.UNREADABLE : state, Optional.empty());
   }
 
   private Neighbourhood.State stateWithoutBatch(int replica, long offset) {
@@ -488,6 +495,15 @@ final class ReplicaLists {
   }
 
   private Neighbourhood.Row rowAt(OffsetRange offsets) {
+    if (lastRead == null
+        || lastRead.first() != offsets.first()
+        || lastRead.last() != offsets.last()) {
+      lastRead = read(offsets);
+    }
+    return lastRead;
+  }
+
+  private Neighbourhood.Row read(OffsetRange offsets) {
     session.console().interruption().check();
     Neighbourhood found =
         Neighbourhood.of(

@@ -112,6 +112,34 @@ class ListsTest {
   }
 
   @Test
+  void onlyADamagedBatchIsMarkedAsUnreadable(@TempDir Path folder) throws IOException {
+    List<ObjectNode> batches =
+        lines(out(LOST_ABORT, "batches --json")).stream()
+            .filter(line -> line.get("replica").asText().equals("kafka2"))
+            .toList();
+    for (ObjectNode batch : List.of(batches.getFirst(), batches.get(1), batches.getLast())) {
+      String offset = batch.get("baseOffset").asText();
+      Sample sample =
+          Samples.named(LOST_ABORT).copyTo(Files.createDirectory(folder.resolve(offset)));
+      Path name = Path.of(batch.get("file").asText()).getFileName();
+      Path log = sample.brokers().get(1).resolve("foo-0").resolve(name);
+      byte[] bytes = Files.readAllBytes(log);
+      bytes[batch.get("position").asInt() + batch.get("size").asInt() - 1] ^= 1;
+      Files.write(log, bytes);
+
+      String table = Sessions.run(sample.directory(), 3, "cd foo-0; batches").out();
+
+      List<String> marked =
+          table
+              .lines()
+              .filter(line -> line.contains("  ?  "))
+              .map(line -> line.strip().split("[ -]", 2)[0])
+              .toList();
+      assertEquals(List.of(offset), marked, table);
+    }
+  }
+
+  @Test
   void theLongFormHasEachCopyWithItsPlaceAndSize() throws IOException {
     String table = out(LOST_ABORT, "batches --long");
     List<ObjectNode> batches = lines(out(LOST_ABORT, "batches --json"));
