@@ -16,6 +16,7 @@ import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.cli.clean.CleanedDirectories;
 import org.logdiff.cli.console.ColorMode;
+import org.logdiff.cli.console.PauseProgress;
 import org.logdiff.cli.console.Prompt;
 import org.logdiff.cli.file.EvidenceGuard;
 import org.logdiff.cli.file.OutputFile;
@@ -307,12 +308,7 @@ final class SessionDefaults {
     } catch (IllegalArgumentException e) {
       return false; // the command says what is wrong with the key
     }
-    boolean isHere =
-        session.holdings().ofPartition(here).stream()
-            .anyMatch(replica ->
-                new LogSteps(session.view(), replica.directory(), session.console()::wantsResults)
-                    .record(-1, false, key)
-                    .isPresent());
+    boolean isHere = hasKey(here, key);
     session.console().out().flush();
     session
         .console()
@@ -321,6 +317,19 @@ final class SessionDefaults {
                 ? "This answer is for " + here + ". Add -t '*' to search all topics."
                 : "The key was not found in " + here + ", so all partitions are searched.");
     return isHere;
+  }
+
+  private boolean hasKey(TopicPartition partition, KeyFilter key) {
+    try (PauseProgress progress = new PauseProgress(session.console())) {
+      return session.holdings().ofPartition(partition).stream()
+          .map(replica ->
+              new LogSteps(
+                  session.view(),
+                  replica.directory(),
+                  session.console()::wantsResults,
+                  (offset, bytes) -> progress.read(bytes)))
+          .anyMatch(log -> log.record(-1, false, key).isPresent());
+    }
   }
 
   private List<String> directories(String command, int given) throws NotHere {
