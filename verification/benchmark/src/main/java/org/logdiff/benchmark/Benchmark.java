@@ -88,6 +88,11 @@ public final class Benchmark {
     Map<String, List<Measurement>> shown = measure(showing, cold);
     System.out.println(table(showing, shown));
     summary.addShown(workload, Files.size(log), shown);
+    System.out.println("A partition, listed and searched:\n");
+    List<Program> listing = programs.listing(replicas);
+    Map<String, List<Measurement>> listed = measure(listing, cold);
+    System.out.println(table(listing, listed));
+    summary.addListed(workload, listed);
     if (!options.keeps()) {
       replicas.delete();
     }

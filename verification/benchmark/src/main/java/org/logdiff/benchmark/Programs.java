@@ -47,6 +47,18 @@ final class Programs {
 
   static final String INSPECT_DUMP = "Kafka's dump --print-data-log";
 
+  /** Of one partition. */
+  static final String LIST_RECORDS = "listing: inspect -k";
+
+  static final String LIST_RECORDS_DUMP = "listing: Kafka's dump --deep-iteration";
+  static final String LIST_BATCHES = "listing: inspect --batches";
+  static final String LIST_BATCHES_DUMP = "listing: Kafka's dump";
+  static final String LIST_COMPARISON = "listing: comparison";
+  static final String LIST_SHELL = "listing: the shell's batches";
+  static final String LIST_ABSENT_KEY = "listing: key, absent";
+  static final String LIST_PRESENT_KEY = "listing: key, present";
+  static final String LIST_RISK = "listing: risk";
+
   private final Path root;
   private final String classPath;
   private final String java;
@@ -170,6 +182,35 @@ final class Programs {
         dump(INSPECT_DUMP, List.of(log), "--print-data-log"));
   }
 
+  /** What lists or searches the largest partition, on the first replica or on all. */
+  List<Program> listing(Replicas replicas) throws IOException {
+    Path replica = replicas.largestLog(1).getParent();
+    List<Path> logs = replicas.logs(1).stream().filter(log -> log.startsWith(replica)).toList();
+    String one = replica.toString();
+    String all = replicas.directory().toString();
+    String partition = replica.getFileName().toString();
+    String key = Replicas.latestKey(replica);
+    return Stream.of(
+            ofBothBuilds(LIST_RECORDS, "inspect", "-k", one),
+            List.of(dump(LIST_RECORDS_DUMP, logs, "--deep-iteration")),
+            ofBothBuilds(LIST_BATCHES, "inspect", "--batches", one),
+            List.of(dump(LIST_BATCHES_DUMP, logs)),
+            ofBothBuilds(LIST_COMPARISON, "compare", all, "-p", partition),
+            ofBothBuilds(LIST_SHELL, "shell", all, "-p", partition, "-c", "batches"),
+            ofBothBuilds(LIST_ABSENT_KEY, "key", "absent-key", all, "-p", partition),
+            ofBothBuilds(LIST_PRESENT_KEY, "key", key, all, "-p", partition),
+            ofBothBuilds(LIST_RISK, "risk", all, "-p", partition))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private List<Program> ofBothBuilds(String name, String... arguments) {
+    return Stream.concat(
+            Stream.of(logdiff(name, arguments)),
+            beside.map(launcher -> logdiff(launcher, name + ", other build", arguments)).stream())
+        .toList();
+  }
+
   /** How long it takes before anything is done. */
   List<Program> starting(Path sample) {
     return List.of(
@@ -201,11 +242,12 @@ final class Programs {
     return java(name, List.of(Floor.class.getName()), logs.stream().map(Path::toString).toList());
   }
 
-  private Program dump(String name, List<Path> logs, String option) {
+  private Program dump(String name, List<Path> logs, String... options) {
     return java(
             name,
-            List.of("org.apache.kafka.tools.DumpLogSegments", option, "--files"),
-            List.of(Replicas.joined(logs, ",")))
+            List.of(
+                "org.apache.kafka.tools.DumpLogSegments", "--files", Replicas.joined(logs, ",")),
+            List.of(options))
         .atMost(DUMP_RUNS);
   }
 

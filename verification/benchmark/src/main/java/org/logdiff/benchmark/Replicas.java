@@ -9,6 +9,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.LogSteps;
+import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.format.disk.EvidenceView;
 
 /** Generated log dirs: {@code kafka1}, {@code kafka2} and so on. */
 record Replicas(Path directory) {
@@ -31,6 +35,15 @@ record Replicas(Path directory) {
       largest = largest == null || Files.size(log) > Files.size(largest) ? log : largest;
     }
     return largest;
+  }
+
+  /** The key of the last data record of a replica. The generator's keys are text. */
+  static String latestKey(Path replica) {
+    return new LogSteps(new EvidenceView(), replica, () -> true)
+        .record(Long.MAX_VALUE, true, RecordKind.DATA)
+        .flatMap(entry -> ((Item.LogRecord) entry.item()).record().key())
+        .orElseThrow()
+        .toString();
   }
 
   /** All log dirs, in order. */

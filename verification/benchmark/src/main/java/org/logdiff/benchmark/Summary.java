@@ -15,8 +15,18 @@ final class Summary {
   private final StringBuilder outages = new StringBuilder();
   private final StringBuilder checked = new StringBuilder();
   private final StringBuilder shown = new StringBuilder();
+  private final StringBuilder listed = new StringBuilder();
 
   Summary() {
+    header(
+        listed,
+        "shape, by CPU time",
+        "inspect -k to dump",
+        "inspect --batches to dump",
+        "batches to comparison",
+        "absent key to comparison",
+        "present key to comparison",
+        "risk to comparison");
     header(
         compared,
         "shape",
@@ -183,6 +193,20 @@ final class Summary {
         peakMib(results, Programs.INSPECT));
   }
 
+  /** A partition listed and searched. */
+  void addListed(Workload workload, Map<String, List<Measurement>> results) {
+    double comparison = cpu(results, Programs.LIST_COMPARISON);
+    line(
+        listed,
+        workload,
+        cpu(results, Programs.LIST_RECORDS) / cpu(results, Programs.LIST_RECORDS_DUMP),
+        cpu(results, Programs.LIST_BATCHES) / cpu(results, Programs.LIST_BATCHES_DUMP),
+        cpu(results, Programs.LIST_SHELL) / comparison,
+        cpu(results, Programs.LIST_ABSENT_KEY) / comparison,
+        cpu(results, Programs.LIST_PRESENT_KEY) / comparison,
+        cpu(results, Programs.LIST_RISK) / comparison);
+  }
+
   private static void line(StringBuilder table, Workload workload, double... numbers) {
     table.append("| ").append(workload);
     for (double number : numbers) {
@@ -211,6 +235,6 @@ final class Summary {
 
   @Override
   public String toString() {
-    return compared + "\n" + outages + "\n" + checked + "\n" + shown + "\n" + beside;
+    return String.join("\n", compared, outages, checked, shown, listed, beside);
   }
 }
