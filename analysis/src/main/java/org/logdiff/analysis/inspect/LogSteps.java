@@ -1,29 +1,40 @@
 package org.logdiff.analysis.inspect;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.logdiff.analysis.evidence.replica.Unreadable;
+import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.disk.EvidenceView;
 
 /**
  * Goes from one entry of a log to another. The indexes lead there; what is not on the way is not
- * read.
+ * read. The segments are listed once, so each command needs steps of its own.
  */
 public final class LogSteps {
   private final EvidenceView view;
   private final Path place;
   private final BooleanSupplier wantsMore;
   private final Reading reading;
+  private final List<Inspection.Log> logs = new ArrayList<>();
+  private final StoredBatches stored;
   private final List<String> failures = new ArrayList<>();
   private final Set<Item> damageMet = new LinkedHashSet<>();
+
+  /** The last offset that unreadable bytes may hide, by the first. */
+  private final NavigableMap<Long, Long> hidden = new TreeMap<>();
 
   /**
    * @param place a partition directory, or one {@code .log} file
@@ -39,6 +50,7 @@ public final class LogSteps {
     this.place = place;
     this.wantsMore = wantsMore;
     this.reading = reading;
+    stored = new StoredBatches(view);
   }
 
   /** Receives each {@link InspectionListener#passed}. */
@@ -56,6 +68,12 @@ public final class LogSteps {
     return Collections.unmodifiableSet(damageMet);
   }
 
+  /** Whether {@link #batchesFrom} has met unreadable bytes where one of these offsets would lie. */
+  public boolean mayHide(long first, long last) {
+    Map.Entry<Long, Long> range = hidden.floorEntry(last);
+    return range != null && range.getValue() >= first;
+  }
+
   /** The entry at an offset, be it a record or a batch without records that covers it. */
   public Optional<LogEntry> at(long offset) {
     return first(wanted(offset, offset, false, Set.of(), Optional.empty()), entry -> true);
@@ -67,12 +85,6 @@ public final class LogSteps {
         wanted(offset, Long.MAX_VALUE, false, Set.of(), Optional.empty()),
         entry -> entry.offset() >= offset,
         most);
-  }
-
-  /** The entries from one offset to another, both inclusive. */
-  public List<LogEntry> within(long first, long last) {
-    return entries(
-        wanted(first, last, false, Set.of(), Optional.empty()), entry -> true, Integer.MAX_VALUE);
   }
 
   /** Up to so many transaction markers and unreadable batches from an offset on, ascending. */
@@ -95,8 +107,21 @@ public final class LogSteps {
         wanted(offset, Long.MAX_VALUE, false, Set.of(), Optional.empty()),
         Detail.BATCHES,
         Optional.empty(),
-        new BatchVisit(batch -> batches.add(batch) && batches.size() < most));
+        new BatchList(offset, batches, most));
     return batches;
+  }
+
+  /**
+   * A cursor before the first record of one of {@link #batchesFrom}, which is valid until the next
+   * call. Empty if the batch is too large, or cannot be read any more.
+   */
+  public Optional<RecordCursor> recordsOf(Item.Batch batch) {
+    try {
+      return batch.isOversized() ? Optional.empty() : Optional.of(stored.open(batch));
+    } catch (IOException e) {
+      failures.add(Unreadable.why(e));
+      return Optional.empty();
+    }
   }
 
   /** Up to so many of a key's latest records, descending. */
@@ -241,7 +266,8 @@ public final class LogSteps {
             false,
             Optional.empty(),
             false),
-        listener);
+        listener,
+        logs);
   }
 
   /** Tells batches from the entries that they head. */
@@ -293,7 +319,7 @@ public final class LogSteps {
     }
   }
 
-  private final class BatchVisit extends Listening {
+  private class BatchVisit extends Listening {
     private final Predicate<Item.Batch> visitor;
     private boolean isDone;
 
@@ -323,6 +349,48 @@ public final class LogSteps {
     @Override
     boolean isDone() {
       return isDone;
+    }
+  }
+
+  /** Collects batches, and notes the offsets between those that have damage between them. */
+  private final class BatchList extends BatchVisit {
+    private long nextOffset;
+    private boolean isBehindDamage;
+
+    BatchList(long offset, List<Item.Batch> batches, int most) {
+      super(batch -> batches.add(batch) && batches.size() < most);
+      nextOffset = offset;
+    }
+
+    @Override
+    public void found(Item item) {
+      if (item instanceof Item.Batch batch) {
+        endDamage(batch.header().baseOffset());
+      }
+      super.found(item);
+    }
+
+    /** A batch that ends below the wanted offset is only passed. */
+    @Override
+    public void passed(long offset, long bytes) {
+      endDamage(offset);
+      nextOffset = Math.max(nextOffset, offset + 1);
+      super.passed(offset, bytes);
+    }
+
+    @Override
+    void damaged(Item item) {
+      isBehindDamage = true;
+      hidden.put(nextOffset, Long.MAX_VALUE);
+    }
+
+    private void endDamage(long offset) {
+      if (isBehindDamage && offset > nextOffset) {
+        hidden.put(nextOffset, offset - 1);
+      } else if (isBehindDamage) {
+        hidden.remove(nextOffset);
+      }
+      isBehindDamage = false;
     }
   }
 

@@ -9,8 +9,9 @@ import java.io.OutputStream;
  */
 final class ResultStream extends OutputStream {
   private final OutputStream target;
-  private boolean dropping;
+  private volatile boolean dropping;
   private IOException failure;
+  private volatile Runnable beforeOutput = () -> {};
 
   ResultStream(OutputStream target) {
     this.target = target;
@@ -26,6 +27,7 @@ final class ResultStream extends OutputStream {
     if (dropping) {
       return;
     }
+    announceOutput();
     try {
       target.write(bytes, from, length);
       target.flush();
@@ -37,8 +39,17 @@ final class ResultStream extends OutputStream {
     }
   }
 
+  void beforeOutput(Runnable action) {
+    beforeOutput = action;
+  }
+
+  /** A complaint is announced too, because it appears on the same screen. */
+  void announceOutput() {
+    beforeOutput.run();
+  }
+
   /** Whether what is written still goes anywhere. */
-  synchronized boolean isOpen() {
+  boolean isOpen() {
     return !dropping;
   }
 
