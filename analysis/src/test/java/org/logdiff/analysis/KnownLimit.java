@@ -17,9 +17,9 @@ import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.FindingKind;
 
 /**
- * The lost tombstones that no finding names while a replica is out of the ISR, as
- * docs/internals/accuracy.md lists them. {@link HistoryProperty} judges such a history after the
- * replicas have returned. {@link RealLivesCampaign} counts it as a failure.
+ * The lost tombstones that no finding names while a replica is out of the ISR. {@link
+ * HistoryProperty} judges such a history after the replicas have returned. {@link
+ * RealLivesCampaign} counts it as a failure.
  */
 enum KnownLimit {
   /** A value that a diverged replica lacks proves nothing (semantics.md, "What is compared"). */
