@@ -165,7 +165,7 @@ public final class EventTable extends AbstractList<ProducerEvent>
 
   /** The transactional data batch in which a replica has an offset; empty if there is none. */
   public Optional<ProducerEvent> dataAt(long offset, int replica) {
-    for (int i = ProducerEvents.firstAbove(this, offset) - 1;
+    for (int i = ProducerEvents.firstAbove(size, this::firstOffset, offset) - 1;
         i >= 0 && firstOffset(i) >= offset - longestDelta;
         i--) {
       ProducerEvent event = get(i);

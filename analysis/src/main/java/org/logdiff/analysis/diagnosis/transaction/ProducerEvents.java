@@ -3,6 +3,7 @@ package org.logdiff.analysis.diagnosis.transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntToLongFunction;
 import org.logdiff.analysis.evidence.replica.walk.MarkerReader;
 import org.logdiff.analysis.evidence.replica.walk.ReplicaCursor;
 import org.logdiff.format.batch.ControlRecord;
@@ -158,11 +159,16 @@ public final class ProducerEvents {
 
   /** Number of the first of some events, sorted by offset, that starts above one. */
   public static int firstAbove(List<ProducerEvent> events, long offset) {
+    return firstAbove(events.size(), index -> events.get(index).firstOffset(), offset);
+  }
+
+  /** The same for events whose first offsets can be read without making each event. */
+  static int firstAbove(int count, IntToLongFunction firstOffsets, long offset) {
     int low = 0;
-    int high = events.size();
+    int high = count;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (events.get(middle).firstOffset() <= offset) {
+      if (firstOffsets.applyAsLong(middle) <= offset) {
         low = middle + 1;
       } else {
         high = middle;

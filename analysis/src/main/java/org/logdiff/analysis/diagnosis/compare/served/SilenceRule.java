@@ -96,9 +96,13 @@ final class SilenceRule {
     private final List<Last> open;
     private boolean isDueToCopy;
 
+    /** By source, because each target asks again; null until one has. */
+    private final Boolean[] isKeptCommitted;
+
     OfKey(List<Last> committed, List<Last> open) {
       this.committed = committed;
       this.open = open;
+      isKeptCommitted = new Boolean[committed.size()];
     }
 
     /** This runs for each of a million keys, so it uses no streams. */
@@ -144,7 +148,14 @@ final class SilenceRule {
       boolean isTargetSilent =
           own.offset() < 0
               && batches.dataAt(kept.offset(), target).filter(SilenceRule::isWhole).isEmpty();
-      return !isTargetSilent && isCommitted(source, kept);
+      return !isTargetSilent && isKeptCommitted(source);
+    }
+
+    private boolean isKeptCommitted(int source) {
+      if (isKeptCommitted[source] == null) {
+        isKeptCommitted[source] = isCommitted(source, committed.get(source));
+      }
+      return isKeptCommitted[source];
     }
 
     /**
