@@ -2,6 +2,7 @@ package org.logdiff.analysis.advice.plan;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,8 +133,9 @@ public record Target(
   }
 
   private Stream<PartitionFacts.OpenTransaction> open() {
+    Set<Long> firstOffsets = new HashSet<>(openTransactions);
     return assessment.facts().command().open().stream()
-        .filter(each -> openTransactions.contains(each.firstOffset()));
+        .filter(each -> firstOffsets.contains(each.firstOffset()));
   }
 
   /** The partitions whose ISR keeps its open transactions from ending. */

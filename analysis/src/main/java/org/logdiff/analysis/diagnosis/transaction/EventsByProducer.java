@@ -118,6 +118,11 @@ public final class EventsByProducer implements AutoCloseable {
     return events;
   }
 
+  /** The events of all producers together. */
+  public List<ProducerEvent> byOffset() {
+    return events;
+  }
+
   int producerCount() {
     return producerIds.length;
   }
@@ -272,17 +277,8 @@ public final class EventsByProducer implements AutoCloseable {
 
     /** Index of the first that starts above an offset. */
     int firstAbove(long offset) {
-      int low = from;
-      int high = to;
-      while (low < high) {
-        int middle = (low + high) >>> 1;
-        if (events.firstOffset(numbers.get(middle)) <= offset) {
-          low = middle + 1;
-        } else {
-          high = middle;
-        }
-      }
-      return low - from;
+      return ProducerEvents.firstAbove(
+          size(), i -> events.firstOffset(numbers.get(from + i)), offset);
     }
 
     @Override

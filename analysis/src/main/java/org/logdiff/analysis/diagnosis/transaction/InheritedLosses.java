@@ -2,10 +2,14 @@ package org.logdiff.analysis.diagnosis.transaction;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,11 +65,15 @@ public final class InheritedLosses {
   /** Per replica. */
   private final List<List<OpenAtLogEnd>> open = new ArrayList<>();
 
+  /** Per replica: see {@link OpenAtLogEnd#untilNextStart}. */
+  private final List<List<OpenAtLogEnd>> atLogStart = new ArrayList<>();
+
   private final List<ByProducer<OpenAtLogEnd>> openByProducer = new ArrayList<>();
   private final Map<Long, List<ProducerEvent>> eventsOf = new HashMap<>();
   private final Map<Integer, Running> running = new HashMap<>();
   private final List<InheritedLoss> losses = new ArrayList<>();
-  private final List<UnexplainedOpen> unexplained = new ArrayList<>();
+  private final Set<UnexplainedOpen> unexplained = new LinkedHashSet<>();
+  private final ByProducer<UnexplainedOpen> judgedByProducer;
 
   /**
    * @param lastStableOffsets per replica
@@ -96,13 +104,15 @@ public final class InheritedLosses {
                   < replica.logStartOffset();
       open.add(mayHaveOpen ? OpenAtLogEnd.of(r, replica, events) : List.of());
       openByProducer.add(new ByProducer<>(open.get(r), OpenAtLogEnd::producerId));
-      Stream.concat(open.get(r).stream(), OpenAtLogEnd.untilNextStart(replica).stream())
+      atLogStart.add(OpenAtLogEnd.untilNextStart(replica));
+      Stream.concat(open.get(r).stream(), atLogStart.get(r).stream())
           .forEach(each -> eventsOf.put(each.producerId(), new ArrayList<>()));
     }
     if (!eventsOf.isEmpty()) {
       gatherAbove(events.table());
       judgeAllBut(new ByProducer<>(told, loss -> loss.part().producerId()));
     }
+    judgedByProducer = new ByProducer<>(unexplained(), each -> each.open().producerId());
   }
 
   /** By replica and first offset of the transaction. */
@@ -112,7 +122,7 @@ public final class InheritedLosses {
 
   /** By replica and first offset of the transaction. */
   public List<UnexplainedOpen> unexplained() {
-    return unexplained;
+    return List.copyOf(unexplained);
   }
 
   public boolean isOpenOnAll(OpenAtLogEnd transaction) {
@@ -121,19 +131,19 @@ public final class InheritedLosses {
 
   /** Whether all replicas have a transaction open although a cleaner has passed it. */
   public boolean isPassedAndOpenOnAll(OpenAtLogEnd transaction) {
-    return isOpenOnAll(transaction)
-        && unexplained.stream().anyMatch(each -> isPassed(each, transaction));
+    return isOpenOnAll(transaction) && passed(transaction).anyMatch(unexplained::contains);
   }
 
   /** Takes such a transaction out of the unexplained ones, since a finding reports it. */
   public void explainPassed(OpenAtLogEnd transaction) {
-    unexplained.removeIf(each -> isPassed(each, transaction));
+    passed(transaction).forEach(unexplained::remove);
   }
 
-  private static boolean isPassed(UnexplainedOpen each, OpenAtLogEnd transaction) {
-    return each.reason() == Reason.PASSED_BY_CLEANER
-        && each.open().producerId() == transaction.producerId()
-        && each.open().firstOffset() == transaction.firstOffset();
+  private Stream<UnexplainedOpen> passed(OpenAtLogEnd transaction) {
+    return judgedByProducer.of(transaction.producerId()).stream()
+        .filter(each ->
+            each.reason() == Reason.PASSED_BY_CLEANER
+                && each.open().firstOffset() == transaction.firstOffset());
   }
 
   /** What a replica has open, the oldest first. */
@@ -149,17 +159,21 @@ public final class InheritedLosses {
   public List<OpenAtLogEnd> openUntilNextStart(int replica, long producerId) {
     return Stream.concat(
             openOn(replica, producerId).stream(),
-            onlyUntilNextStart(replica).stream().filter(each -> each.producerId() == producerId))
+            onlyUntilNextStart(replica, running -> running.byProducer().of(producerId)))
         .toList();
   }
 
   /** The transactions that only a snapshot at the log start shows. */
   public List<OpenAtLogEnd> onlyUntilNextStart(int replica) {
-    return OpenAtLogEnd.untilNextStart(replicas.get(replica)).isEmpty()
-        ? List.of()
-        : onRunningBroker(replica).all().stream()
-            .filter(each -> openOn(replica, each.producerId()).isEmpty())
-            .toList();
+    return onlyUntilNextStart(replica, Running::all).toList();
+  }
+
+  private Stream<OpenAtLogEnd> onlyUntilNextStart(
+      int replica, Function<Running, List<OpenAtLogEnd>> which) {
+    return atLogStart.get(replica).isEmpty()
+        ? Stream.empty()
+        : which.apply(onRunningBroker(replica)).stream()
+            .filter(each -> openOn(replica, each.producerId()).isEmpty());
   }
 
   /**
@@ -206,7 +220,7 @@ public final class InheritedLosses {
    */
   private void gatherAbove(List<ProducerEvent> events) {
     long lowest =
-        Stream.concat(open.stream(), replicas.stream().map(OpenAtLogEnd::untilNextStart))
+        Stream.concat(open.stream(), atLogStart.stream())
             .flatMap(List::stream)
             .mapToLong(OpenAtLogEnd::firstOffset)
             .min()
@@ -229,7 +243,7 @@ public final class InheritedLosses {
           judge(r, transaction);
         }
       }
-      for (OpenAtLogEnd transaction : OpenAtLogEnd.untilNextStart(replicas.get(r))) {
+      for (OpenAtLogEnd transaction : atLogStart.get(r)) {
         if (!hasEndFrom(replicas.get(r).logStartOffset(), transaction.producerId())
             && !isTold(r, transaction, told)) {
           judgeUntilRestart(r, transaction);
@@ -491,8 +505,7 @@ public final class InheritedLosses {
     }
     for (int s = 0; s < ranges.size(); s++) {
       // What the logs of both have open, though a snapshot has it ended, is no difference.
-      if (open.get(s).stream()
-          .anyMatch(other -> other.firstOffset() == transaction.firstOffset())) {
+      if (Collections.binarySearch(open.get(s), transaction, OpenAtLogEnd.OLDEST_FIRST) >= 0) {
         continue;
       }
       if (hasLetDataGo(s, transaction)) {

@@ -24,6 +24,9 @@ public record OpenAtLogEnd(
     long lastTimestampMs,
     boolean hasData) {
 
+  static final Comparator<OpenAtLogEnd> OLDEST_FIRST =
+      Comparator.comparingLong(OpenAtLogEnd::firstOffset);
+
   /**
    * Those of a replica, the oldest first.
    *
@@ -39,9 +42,7 @@ public record OpenAtLogEnd(
     for (ProducerState state : open.withData()) {
       all.put(state.producerId(), of(state, firstOffsets.get(state.producerId()), true));
     }
-    return all.values().stream()
-        .sorted(Comparator.comparingLong(OpenAtLogEnd::firstOffset))
-        .toList();
+    return all.values().stream().sorted(OLDEST_FIRST).toList();
   }
 
   /**

@@ -18,7 +18,6 @@ import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.diagnosis.transaction.InheritedLosses;
 import org.logdiff.analysis.diagnosis.transaction.OpenAtLogEnd;
-import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
 import org.logdiff.analysis.diagnosis.transaction.health.ComparedOpenData;
 import org.logdiff.analysis.diagnosis.transaction.health.LostOnAllFindings;
 import org.logdiff.analysis.diagnosis.transaction.health.MissingState;
@@ -43,13 +42,14 @@ import org.logdiff.analysis.report.Step;
  * A transaction that holds up the consumers of all replicas alike, and does not end by itself or
  * has been open for longer than a running one is. {@code OutlookJudge} decides, as for {@code
  * txns}.
+ *
+ * @param descriptions one for each replica
  */
 public record OpenOnAll(
     PartitionContext context,
     PartitionTransactions transactions,
     InheritedLosses open,
-    List<ProducerEvent> events,
-    long firstBatchOffset,
+    List<ComparedOpenData> descriptions,
     OutlookSource outlooks) {
 
   private static final String NEVER =
@@ -290,8 +290,7 @@ public record OpenOnAll(
   }
 
   private OutlookSource.Answer answer(OpenAtLogEnd transaction, List<Integer> holders) {
-    ComparedOpenData seen =
-        new ComparedOpenData(context.replicas(), holders.get(0), events, firstBatchOffset);
+    ComparedOpenData seen = descriptions.get(holders.get(0));
     OpenData data =
         seen.of(
             open.untilNextStart(holders.get(0), transaction),

@@ -28,6 +28,7 @@ import org.logdiff.analysis.diagnosis.transaction.CoordinatorWord;
 import org.logdiff.analysis.diagnosis.transaction.InheritedLosses;
 import org.logdiff.analysis.diagnosis.transaction.Outcomes;
 import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
+import org.logdiff.analysis.diagnosis.transaction.health.ComparedOpenData;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LostOnAll;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.evidence.bulk.Spool;
@@ -93,10 +94,12 @@ public final class PartitionFindings {
             context,
             evidence.transactions(),
             open,
-            survey.events,
-            survey.firstBatchOffset,
+            IntStream.range(0, replicas.size())
+                .mapToObj(r ->
+                    new ComparedOpenData(replicas, r, survey.byProducer, survey.firstBatchOffset))
+                .toList(),
             request.outlooks());
-    List<List<Finding>> all = new ArrayList<>(List.of(ofLogs(open)));
+    List<List<Finding>> all = new ArrayList<>(List.of(ofLogs(open, onAll)));
     if (diagnosis.isPresent()) {
       List<Finding> ofMarkers =
           new MarkerFindings(evidence, diagnosis.get(), coordinator, request.siblings(), notes)
@@ -268,23 +271,14 @@ public final class PartitionFindings {
   }
 
   /** What the logs show without any key. */
-  private List<Finding> ofLogs(InheritedLosses open) throws IOException {
-    PartitionTransactions transactions = evidence.transactions();
+  private List<Finding> ofLogs(InheritedLosses open, OpenOnAll onAll) throws IOException {
     LogFindings logFindings = new LogFindings(context, survey, notes);
     List<Finding> findings = new ArrayList<>(logFindings.findings());
     findings.addAll(new LogEndFindings(context, survey).findings());
     findings.addAll(new PartingFindings(context).of(evidence.lineage().partings()));
     findings.addAll(new AlteredRecords(context).of(evidence.lineage()));
     findings.addAll(new OnlyCopyFindings(context).findings());
-    findings.addAll(
-        new OpenOnAll(
-                context,
-                transactions,
-                open,
-                survey.events,
-                survey.firstBatchOffset,
-                request.outlooks())
-            .findings(notes));
+    findings.addAll(onAll.findings(notes));
     addMissingSegments(findings);
     return LazyList.concat(
         List.of(

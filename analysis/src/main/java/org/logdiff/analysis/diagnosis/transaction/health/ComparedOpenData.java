@@ -2,10 +2,9 @@ package org.logdiff.analysis.diagnosis.transaction.health;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.diagnosis.transaction.EventsByProducer;
 import org.logdiff.analysis.diagnosis.transaction.InheritedTransactions;
 import org.logdiff.analysis.diagnosis.transaction.OpenAtLogEnd;
 import org.logdiff.analysis.diagnosis.transaction.ProducerEvent;
@@ -20,20 +19,38 @@ import org.logdiff.analysis.report.OffsetRange;
 
 /**
  * Describes an open transaction from the batches that a comparison has collected, which saves a
- * {@link TransactionPass} through the log.
- *
- * @param replica the number of the one that is described
- * @param events the batches of transactions on all replicas, by offset
- * @param firstBatchOffset above the log start offset, if compaction has removed the first batches
+ * {@link TransactionPass} through the log. One instance serves all transactions of a replica.
  */
-public record ComparedOpenData(
-    List<Replica> replicas, int replica, List<ProducerEvent> events, long firstBatchOffset) {
-
+public final class ComparedOpenData {
   private static final int MOST_EARLIER_BATCHES = 1000;
+
+  private final List<Replica> replicas;
+  private final int replica;
+  private final EventsByProducer events;
+  private final long firstBatchOffset;
+  private final NeighbouringMarkers markers;
+  private final BatchLocator locator = new BatchLocator();
+
+  /** Null until a transaction begins below the log start. */
+  private TransactionPass wholeLog;
+
+  /**
+   * @param replica the number of the one that is described
+   * @param events the batches of transactions on all replicas
+   * @param firstBatchOffset above the log start offset, if compaction has removed the first batches
+   */
+  public ComparedOpenData(
+      List<Replica> replicas, int replica, EventsByProducer events, long firstBatchOffset) {
+    this.replicas = replicas;
+    this.replica = replica;
+    this.events = events;
+    this.firstBatchOffset = firstBatchOffset;
+    markers = new NeighbouringMarkers(events.byOffset(), this::isMarkerHere);
+  }
 
   /** -1 if the log has no marker. */
   public long lastMarkerMs() {
-    return timeOf(before(Long.MAX_VALUE, ComparedOpenData::isMarker));
+    return markers.beforeMs(Long.MAX_VALUE);
   }
 
   /**
@@ -41,15 +58,16 @@ public record ComparedOpenData(
    */
   public OpenData of(OpenAtLogEnd open, TransactionLedger ledger, boolean isPassed) {
     Replica own = replicas.get(replica);
-    Predicate<ProducerEvent> isOwn = event -> event.producerId() == open.producerId();
+    List<ProducerEvent> ofProducer = events.batchesOf(open.producerId());
+    int begin = ProducerEvents.firstAbove(ofProducer, open.firstOffset() - 1);
     List<ProducerEvent> data =
-        events
-            .subList(ProducerEvents.firstAbove(events, open.firstOffset() - 1), events.size())
-            .stream()
-            .filter(isOwn.and(event -> event.kind() == ProducerEvent.Kind.DATA))
+        ofProducer.subList(begin, ofProducer.size()).stream()
+            .filter(event -> event.kind() == ProducerEvent.Kind.DATA)
             .toList();
     OpenData.Marker markerBefore =
-        before(open.firstOffset(), isOwn.and(ComparedOpenData::isMarker))
+        ofProducer.subList(0, begin).reversed().stream()
+            .filter(this::isMarkerHere)
+            .findFirst()
             .map(marker ->
                 new OpenData.Marker(
                     marker.firstOffset(),
@@ -95,7 +113,7 @@ public record ComparedOpenData(
   private List<ProducerBatch> lastBatches(OpenAtLogEnd open, TransactionLedger ledger) {
     Replica own = replicas.get(replica);
     if (open.firstOffset() < own.logStartOffset()) {
-      return withDeletedBatches(own, open.producerId());
+      return withDeletedBatches(open.producerId());
     }
     List<ProducerEvent> all = ledger.batchesOf(open.producerId());
     int from =
@@ -113,9 +131,12 @@ public record ComparedOpenData(
   }
 
   /** A comparison begins at the log start, but the first segment may still have deleted batches. */
-  private static List<ProducerBatch> withDeletedBatches(Replica replica, long producerId) {
+  private List<ProducerBatch> withDeletedBatches(long producerId) {
     try {
-      return TransactionPass.over(replica, bytes -> {}).lastBatchesOf(producerId);
+      if (wholeLog == null) {
+        wholeLog = TransactionPass.over(replicas.get(replica), bytes -> {});
+      }
+      return wholeLog.lastBatchesOf(producerId);
     } catch (IOException e) {
       return List.of(); // the report lists the files that could not be read
     }
@@ -143,18 +164,13 @@ public record ComparedOpenData(
   private WriteTime timeAt(long offset, long timestampMs) {
     return new WriteTime(
         timestampMs,
-        timeOf(before(offset, ComparedOpenData::isMarker)),
-        hasLogAppendTime(offset)
-            ? timestampMs
-            : timeOf(
-                events.subList(ProducerEvents.firstAbove(events, offset), events.size()).stream()
-                    .filter(event -> isHere(event) && isMarker(event))
-                    .findFirst()));
+        markers.beforeMs(offset),
+        hasLogAppendTime(offset) ? timestampMs : markers.afterMs(offset));
   }
 
   private boolean hasLogAppendTime(long offset) {
     try {
-      return new BatchLocator()
+      return locator
           .holding(replicas.get(replica), offset)
           .filter(batch -> batch.header().isLogAppendTime())
           .isPresent();
@@ -163,25 +179,11 @@ public record ComparedOpenData(
     }
   }
 
-  private Optional<ProducerEvent> before(long offset, Predicate<ProducerEvent> which) {
-    for (int i = ProducerEvents.firstAbove(events, offset - 1) - 1; i >= 0; i--) {
-      ProducerEvent event = events.get(i);
-      if (isHere(event) && which.test(event)) {
-        return Optional.of(event);
-      }
-    }
-    return Optional.empty();
-  }
-
   private boolean isHere(ProducerEvent event) {
     return (event.mask() & 1 << replica) != 0;
   }
 
-  private static boolean isMarker(ProducerEvent event) {
-    return event.kind().isEnd() || event.kind() == ProducerEvent.Kind.GRAVESTONE;
-  }
-
-  private static long timeOf(Optional<ProducerEvent> marker) {
-    return marker.map(ProducerEvent::lastTimestamp).orElse(-1L);
+  private boolean isMarkerHere(ProducerEvent event) {
+    return isHere(event) && (event.kind().isEnd() || event.kind() == ProducerEvent.Kind.GRAVESTONE);
   }
 }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,11 @@ public final class Coordinators {
   private BrokerCopies brokerCopies;
   private Boolean isClusterStopped;
   private List<FetchManifest.StateIsr> fetchedIsrs;
+
+  /** By partition. Each producer without an entry asks about all of the partitions. */
+  private final Map<Integer, Optional<ShortIsr>> shortIsrs = new HashMap<>();
+
+  private final Map<Integer, Boolean> offline = new HashMap<>();
 
   /** Whether a coordinator still finds an entry, by {@link Invariant#COORDINATOR_PARTITION}. */
   enum Ownership {
@@ -276,9 +282,13 @@ public final class Coordinators {
             .reduce(metadata().lastRecordMs(), Math::max);
   }
 
-  private boolean isOffline(int number) {
-    PartitionHistory history = partitions().get(number);
-    return (history != null && history.last().leader() < 0) || wasOfflineAtFetch(number);
+  private synchronized boolean isOffline(int number) {
+    return offline.computeIfAbsent(
+        number,
+        _ -> {
+          PartitionHistory history = partitions().get(number);
+          return (history != null && history.last().leader() < 0) || wasOfflineAtFetch(number);
+        });
   }
 
   private boolean wasOfflineAtFetch(int number) {
@@ -319,11 +329,14 @@ public final class Coordinators {
             && !isClusterStopped());
   }
 
-  Optional<ShortIsr> shortIsr(int number) {
-    return ShortIsr.of(
-            new TopicPartition(TransactionCoordinatorLog.TOPIC, number), metadata(), config)
-        .or(() -> fetchedIsr(number).flatMap(ShortIsr::of))
-        .map(isr -> isr.ofCoordinator(number));
+  synchronized Optional<ShortIsr> shortIsr(int number) {
+    return shortIsrs.computeIfAbsent(
+        number,
+        _ ->
+            ShortIsr.of(
+                    new TopicPartition(TransactionCoordinatorLog.TOPIC, number), metadata(), config)
+                .or(() -> fetchedIsr(number).flatMap(ShortIsr::of))
+                .map(isr -> isr.ofCoordinator(number)));
   }
 
   /** Whether each coordinator is known to be gone, or to have shut down cleanly. */

@@ -18,6 +18,7 @@ import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
 import org.logdiff.analysis.diagnosis.transaction.health.TransactionPassResult;
 import org.logdiff.analysis.diagnosis.transaction.leaderless.LeaderHistory;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
+import org.logdiff.analysis.evidence.replica.ByProducer;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.ReplicaOpener;
@@ -32,6 +33,7 @@ import org.logdiff.format.privacy.Shown;
 /**
  * One replica of a partition, read.
  *
+ * @param open the open transactions of the facts
  * @param endedAhead see {@link PartitionImage#endedAhead}
  * @param lacksIndexEntry whether an ABORT with data has no entry in the transaction index
  */
@@ -39,6 +41,7 @@ record ReadReplica(
     ReplicaSource source,
     Broker broker,
     TransactionPassResult facts,
+    ByProducer<OpenData> open,
     FollowerLag.End end,
     Set<Long> endedAhead,
     boolean lacksIndexEntry) {
@@ -91,6 +94,7 @@ record ReadReplica(
                 source,
                 new Broker(source.name(), replica.nodeId().orElse(null)),
                 facts,
+                new ByProducer<>(facts.open(), OpenData::producerId),
                 FollowerLag.End.of(replica),
                 endedAhead(replica, facts, partition),
                 lacksIndexEntry(replica, facts)));
@@ -103,7 +107,7 @@ record ReadReplica(
 
   ReadReplica onlyOpen(LeaderHistory history) {
     return new ReadReplica(
-        source, broker, facts.onlyOpen(history), end, endedAhead, lacksIndexEntry);
+        source, broker, facts.onlyOpen(history), open, end, endedAhead, lacksIndexEntry);
   }
 
   /** Only a reason to compare: the comparison knows what excuses a missing entry. */
@@ -149,9 +153,7 @@ record ReadReplica(
   }
 
   boolean hasOpen(OpenData transaction) {
-    return facts.open().stream()
-        .anyMatch(own ->
-            own.producerId() == transaction.producerId()
-                && own.firstOffset() <= transaction.lastOffset());
+    return open.of(transaction.producerId()).stream()
+        .anyMatch(own -> own.firstOffset() <= transaction.lastOffset());
   }
 }
