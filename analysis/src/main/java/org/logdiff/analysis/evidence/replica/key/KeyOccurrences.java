@@ -12,16 +12,10 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * stripe's lock is taken once for many; they count only after {@link #flush}.
  */
 public final class KeyOccurrences {
-  private static final int COLLECTED = 32;
-
   private final KeyTable table;
   private final AtomicLongArray lowestSecond;
   private final long[] row;
-  private final int[] count;
-  private final long[] high;
-  private final long[] low;
-  private final int[] mask;
-  private final long[] offset;
+  private final KeyUpdates records;
 
   /**
    * @param lowestSecond per replica; lowered to the lowest offset at which a key occurs again
@@ -30,12 +24,7 @@ public final class KeyOccurrences {
     this.table = table;
     this.lowestSecond = lowestSecond;
     row = new long[lowestSecond.length()];
-    int stripes = table.stripeCount();
-    count = new int[stripes];
-    high = new long[stripes * COLLECTED];
-    low = new long[stripes * COLLECTED];
-    mask = new int[stripes * COLLECTED];
-    offset = new long[stripes * COLLECTED];
+    records = new KeyUpdates(table, this::take, KeyUpdate.WORDS);
   }
 
   /** The replicas of a mask for which a record at an offset matters. */
@@ -51,55 +40,38 @@ public final class KeyOccurrences {
 
   /** A record of a key on the replicas of a mask. */
   public void add(KeyHash hash, int replicas, long atOffset) {
-    if (!table.range().contains(hash)) {
-      return;
-    }
-    int stripe = table.stripeOf(hash.high());
-    int at = stripe * COLLECTED + count[stripe]++;
-    high[at] = hash.high();
-    low[at] = hash.low();
-    mask[at] = replicas;
-    offset[at] = atOffset;
-    if (count[stripe] == COLLECTED) {
-      flush(stripe);
-    }
+    records.raise(hash, replicas, stateOf(atOffset));
   }
 
   /** Brings all records into the table. */
   public void flush() {
-    for (int stripe = 0; stripe < count.length; stripe++) {
-      if (count[stripe] > 0) {
-        flush(stripe);
-      }
-    }
+    records.flush();
   }
 
-  private void flush(int number) {
+  private void take(int number, long[] changes, int from, int to) {
     KeyStripe stripe = table.stripe(number);
-    int from = number * COLLECTED;
     stripe.lock().lock();
     try {
-      for (int at = from; at < from + count[number]; at++) {
-        meet(stripe, at);
+      stripe.fetch(changes, from, to);
+      for (int at = from; at < to; at += KeyUpdate.WORDS) {
+        long mask = changes[at + KeyUpdate.WHAT];
+        long state = changes[at + KeyUpdate.STATE];
+        if (stripe.addAndRaise(changes[at], changes[at + 1], mask, state, row)) {
+          meet(mask, state);
+        }
       }
     } finally {
       stripe.lock().unlock();
     }
-    count[number] = 0;
   }
 
-  private void meet(KeyStripe stripe, int at) {
-    if (stripe.read(high[at], low[at], row)) {
-      for (int r = 0; r < row.length; r++) {
-        if ((mask[at] & 1 << r) != 0 && row[r] != KeyState.NONE) {
-          long second = Math.max(lowestOf(row[r]), offset[at]);
-          lowestSecond.accumulateAndGet(r, second, Math::min);
-        }
+  /** The row has the key's states from before this record. */
+  private void meet(long mask, long state) {
+    for (int r = 0; r < row.length; r++) {
+      if ((mask & 1 << r) != 0 && row[r] != KeyState.NONE) {
+        lowestSecond.accumulateAndGet(r, lowestOf(Math.min(row[r], state)), Math::min);
       }
-    } else {
-      stripe.add(high[at], low[at]);
     }
-    stripe.raise(high[at], low[at], mask[at], stateOf(offset[at]));
   }
 
   /** States can only be raised, so the lowest offset is the highest state. */

@@ -75,23 +75,42 @@ final class KeyStripe {
   }
 
   void add(long high, long low) {
-    if (!table.range().contains(low) || (slots > 0 && find(high, low) >= 0)) {
-      return;
+    if (table.range().contains(low) && slotOf(high, low) < 0) {
+      addNew(high, low);
     }
-    while (used + 1 > slots * MAX_LOAD) {
+  }
+
+  /** The slot of the key, or -1 if making room has postponed its range. */
+  private int addNew(long high, long low) {
+    while (table.range().contains(low) && used + 1 > slots * MAX_LOAD) {
       makeRoom();
-      if (!table.range().contains(low)) {
-        return;
-      }
     }
-    insert(high, low);
+    return table.range().contains(low) ? insert(high, low) : -1;
+  }
+
+  /**
+   * Raises the states of a key, which is added first if it is new.
+   *
+   * @param before gets the earlier states, unless the key is new
+   * @return whether the stripe had the key
+   */
+  boolean addAndRaise(long high, long low, long stateMask, long state, long[] before) {
+    int slot = slotOf(high, low);
+    boolean isKnown = read(slot, before);
+    raise(isKnown ? slot : addNew(high, low), stateMask, state);
+    return isKnown;
+  }
+
+  /** Has the processor fetch the entries that some updates will need. */
+  void fetch(long[] changes, int from, int to) {
+    for (int at = from; at < to; at += KeyUpdate.WORDS) {
+      touched += touch(changes[at + 1]);
+    }
   }
 
   /** See {@link KeyUpdates.Taker}. */
   void take(long[] changes, int from, int to) {
-    for (int at = from; at < to; at += KeyUpdate.WORDS) {
-      touched += touch(changes[at + 1]);
-    }
+    fetch(changes, from, to);
     for (int at = from; at < to; at += KeyUpdate.WORDS) {
       long what = changes[at + KeyUpdate.WHAT];
       if (KeyUpdate.isAdded(what)) {
@@ -114,8 +133,16 @@ final class KeyStripe {
     return pages[slot / slotsPerPage].getLong(slot % slotsPerPage * entryBytes);
   }
 
+  /** Negative if the stripe does not have the key. */
+  private int slotOf(long high, long low) {
+    return slots == 0 ? -1 : find(high, low);
+  }
+
   void raise(long high, long low, long stateMask, long state) {
-    int slot = slots == 0 ? -1 : find(high, low);
+    raise(slotOf(high, low), stateMask, state);
+  }
+
+  private void raise(int slot, long stateMask, long state) {
     if (slot < 0) {
       return;
     }
@@ -131,7 +158,10 @@ final class KeyStripe {
 
   /** Copies a key's states; false if the stripe does not have it. */
   boolean read(long high, long low, long[] into) {
-    int slot = slots == 0 ? -1 : find(high, low);
+    return read(slotOf(high, low), into);
+  }
+
+  private boolean read(int slot, long[] into) {
     if (slot < 0) {
       return false;
     }

@@ -42,7 +42,7 @@ public final class KeyUpdates {
     this(notes.table(), notes::take, KeyNote.WORDS);
   }
 
-  private KeyUpdates(KeyTable table, Taker taker, int words) {
+  KeyUpdates(KeyTable table, Taker taker, int words) {
     this.words = words;
     this.table = table;
     this.taker = taker;
