@@ -21,6 +21,7 @@ import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
  * @param lastStableOffsets per replica
  * @param lacking per replica: offsets within its range of records that another one has, the first
  *     ones
+ * @param lostTombstonesFrom no replica has lost a tombstone below this offset that it still needs
  * @param walk for further passes
  */
 public record ExaminedPartition(
@@ -34,4 +35,5 @@ public record ExaminedPartition(
     List<ProducerEvent> events,
     long[] lastStableOffsets,
     List<OffsetRanges> lacking,
+    long lostTombstonesFrom,
     ParallelWalk walk) {}

@@ -360,6 +360,7 @@ public final class PartitionComparison implements AutoCloseable {
         evidence.survey().events,
         context.lastStableOffsets(),
         List.of(evidence.survey().lacking),
+        scan.sieve().lostTombstonesFrom(),
         walk);
   }
 

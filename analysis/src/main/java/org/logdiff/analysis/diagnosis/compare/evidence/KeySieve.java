@@ -106,6 +106,14 @@ public final class KeySieve {
     return holds ? Optional.of(suspects) : Optional.empty();
   }
 
+  /**
+   * An offset below which no replica serves a value although it covers the tombstone that is the
+   * key's latest record; 0 if the sieve cannot say. It is still known after the keys are released.
+   */
+  public long lostTombstonesFrom() {
+    return suspectsIfNoOtherKeyDiffers().map(Suspects::lowestTombstoneOffset).orElse(0L);
+  }
+
   private boolean isKnownThroughout(int r) {
     Replica replica = survey.replicas.get(r);
     ReplicaRange range = ranges.get(r);

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.diagnosis.compare.risk;
 
 import java.util.List;
+import java.util.concurrent.atomic.LongAccumulator;
 import org.logdiff.analysis.diagnosis.transaction.Outcomes;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.evidence.replica.key.KeyState;
@@ -56,6 +57,31 @@ final class LatestScan extends QuietScan {
   @Override
   public void end() {
     table.flush();
+  }
+
+  /**
+   * The lowest offset of a tombstone that is the latest record of its key, while the latest on some
+   * replica is a value; MAX_VALUE without one.
+   *
+   * @param table filled by this scan
+   */
+  static long lowestUnappliedTombstone(KeyTable table) {
+    LongAccumulator lowest = new LongAccumulator(Math::min, Long.MAX_VALUE);
+    table.forEach((_, row) -> {
+      lowest.accumulate(unappliedTombstone(row, 0, row.length / 2));
+      lowest.accumulate(unappliedTombstone(row, row.length / 2, row.length));
+    });
+    return lowest.get();
+  }
+
+  private static long unappliedTombstone(long[] row, int from, int to) {
+    long latest = KeyState.NONE;
+    boolean hasValue = false;
+    for (int i = from; i < to; i++) {
+      latest = Math.max(latest, row[i]);
+      hasValue |= KeyState.isValue(row[i]);
+    }
+    return hasValue && KeyState.isTombstone(latest) ? KeyState.offset(latest) : Long.MAX_VALUE;
   }
 
   /** What became of a data batch; committed if it belongs to no transaction. */

@@ -32,6 +32,7 @@ import org.logdiff.analysis.evidence.replica.UnknownEvidence;
 import org.logdiff.analysis.evidence.replica.key.HashRange;
 import org.logdiff.analysis.evidence.replica.key.KeyTable;
 import org.logdiff.analysis.evidence.replica.key.PagePool;
+import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.evidence.replica.walk.QuietScan;
 import org.logdiff.analysis.evidence.witness.CommittedOffsets;
 import org.logdiff.analysis.report.Finding;
@@ -48,8 +49,8 @@ import org.logdiff.analysis.report.VerdictRule;
 
 /**
  * Finds what of a partition is about to be lost, after its comparison: a pass for the bounds, and
- * three for the tombstones and markers that somebody still needs, each in as many rounds as the
- * table's budget wants.
+ * up to three for the tombstones and markers that somebody still needs, each in as many rounds as
+ * the table's budget wants.
  *
  * <p>What a replica Q needs:
  *
@@ -160,17 +161,26 @@ public final class PartitionRiskAssessment {
     MarkerNeeds markers = new MarkerNeeds(partition);
     Deque<HashRange> ranges = new ArrayDeque<>(List.of(HashRange.ALL));
     boolean isFirst = true;
+    long lowestEnd = partition.ranges().stream().mapToLong(ReplicaRange::end).min().orElse(0);
+    long neededFrom = markers.isEmpty() ? Math.min(partition.lostTombstonesFrom(), lowestEnd) : 0;
     while (!ranges.isEmpty()) {
       table.restart(ranges.poll());
-      walk(() -> new TouchScan(table, partition.ranges(), markers), "what is needed");
+      walk(
+          neededFrom,
+          () -> new TouchScan(table, partition.ranges(), markers, neededFrom),
+          "what is needed");
       if (!table.isEmpty()) {
         table.giveStates(2 * partition.replicas().size());
         walk(
+            0,
             () -> new LatestScan(table, partition.ranges(), partition.outcomes()),
             "final states of keys");
       }
       if (!table.isEmpty() || isFirst && !markers.isEmpty()) {
-        walk(() -> new CopyScan(partition, table, markers, times, needed), "what is still there");
+        walk(
+            markers.isEmpty() ? LatestScan.lowestUnappliedTombstone(table) : 0,
+            () -> new CopyScan(partition, table, markers, times, needed),
+            "what is still there");
       }
       ranges.addAll(table.postponed());
       isFirst = false;
@@ -188,8 +198,9 @@ public final class PartitionRiskAssessment {
     return held;
   }
 
-  private void walk(Supplier<QuietScan> newScan, String step) throws IOException {
-    partition.walk().walk(newScan, scan -> {}, steps.progress(step));
+  /** Reads the chunks that reach an offset or lie above it. */
+  private void walk(long from, Supplier<QuietScan> newScan, String step) throws IOException {
+    partition.walk().walkFrom(from, newScan, scan -> {}, steps.progress(step));
   }
 
   private PartitionRisk risk(

@@ -19,8 +19,13 @@ final class TouchScan extends QuietScan {
   private final KeyUpdates touched;
   private final List<ReplicaRange> ranges;
   private final MarkerNeeds markers;
+  private final long fromOffset;
 
-  TouchScan(KeyTable touched, List<ReplicaRange> ranges, MarkerNeeds markers) {
+  /**
+   * @param fromOffset no replica needs a tombstone below it
+   */
+  TouchScan(KeyTable touched, List<ReplicaRange> ranges, MarkerNeeds markers, long fromOffset) {
+    this.fromOffset = fromOffset;
     this.touched = new KeyUpdates(touched);
     this.ranges = ranges;
     this.markers = markers;
@@ -39,7 +44,7 @@ final class TouchScan extends QuietScan {
 
   /** Whether a replica that has not passed an offset by its log start lacks a record there. */
   private boolean isLacking(int mask, long offset) {
-    for (int r = 0; r < ranges.size(); r++) {
+    for (int r = 0; r < ranges.size() && offset >= fromOffset; r++) {
       if ((mask & 1 << r) == 0 && ranges.get(r).start() <= offset) {
         return true;
       }

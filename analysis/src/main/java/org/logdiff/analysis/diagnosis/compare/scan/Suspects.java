@@ -44,6 +44,7 @@ public final class Suspects implements AutoCloseable {
 
   private KeyIndex index;
   private long lowestOffset = Long.MAX_VALUE;
+  private long lowestTombstoneOffset = Long.MAX_VALUE;
   private volatile boolean differsBelowStableOffset;
   private volatile boolean doesOtherKeyDiffer;
 
@@ -132,6 +133,9 @@ public final class Suspects implements AutoCloseable {
       if (!KeyState.isNone(states[i])) {
         lowestOffset = Math.min(lowestOffset, KeyState.offset(states[i]));
       }
+      if (i < replicaCount && KeyState.isTombstone(states[i])) {
+        lowestTombstoneOffset = Math.min(lowestTombstoneOffset, KeyState.offset(states[i]));
+      }
     }
     met.addRow(offset, hash.high(), hash.low(), row);
   }
@@ -170,6 +174,11 @@ public final class Suspects implements AutoCloseable {
   /** The lowest offset of any final state of a suspect; MAX_VALUE without suspects. */
   public long lowestOffset() {
     return lowestOffset;
+  }
+
+  /** The lowest offset of a tombstone among the states of the first view; else MAX_VALUE. */
+  public long lowestTombstoneOffset() {
+    return lowestTombstoneOffset;
   }
 
   /** -1 for a key that is not suspicious. */

@@ -31,6 +31,11 @@ record Chunk(int parts, List<LogPosition> from, List<LogPosition> to, long sizeB
     return new Chunk(parts, starts, ends, ChunkPlan.size(replicas, starts, ends));
   }
 
+  /** Whether all of its offsets lie below one. */
+  boolean endsBy(long offset) {
+    return to.stream().allMatch(end -> end.expectedOffset() <= offset);
+  }
+
   /** This chunk and the one after it as one. */
   Chunk join(Chunk next) {
     return new Chunk(parts + next.parts, from, next.to, sizeBytes + next.sizeBytes);

@@ -90,6 +90,21 @@ public final class ParallelWalk {
     walk(numbers.stream().mapToObj(chunks::get).toList(), newListener, taker, progress);
   }
 
+  /**
+   * Leaves out the chunks that end at or below an offset on all replicas.
+   *
+   * @throws IOException as {@link #walk}
+   */
+  public <L extends AlignmentListener> void walkFrom(
+      long offset, Supplier<L> newListener, Consumer<L> taker, LongConsumer progress)
+      throws IOException {
+    walk(
+        chunks.stream().dropWhile(chunk -> chunk.endsBy(offset)).toList(),
+        newListener,
+        taker,
+        progress);
+  }
+
   /** The offsets that a walk needs of each replica. */
   public interface Wanted {
     /** Both offsets are inclusive. */
