@@ -145,7 +145,8 @@ final class PartitionCheckup {
       checks.add(unread);
       checks.add(bytes);
       ReplicaWalk walk = new ReplicaWalk(replica, checks, level != CheckLevel.QUICK, spare);
-      walk.tell(done -> progress.done(done, replica.sizeBytes()));
+      long totalBytes = replica.sizeBytes();
+      walk.tell(done -> progress.done(done, totalBytes));
       if (target.isWhole() && level != CheckLevel.QUICK) {
         new OutlivingFinding(new PassedTombstones(replica, configuration), Optional.empty())
             .find(context.partition(), topicId, KEY_MEMORY)

@@ -200,37 +200,53 @@ final class BrokerSegment {
 
   private Batch lastBatch() throws IOException, LoadFailure {
     if (lastBatch == null) {
-      lastBatch = read(baseOffset + index.lastRelativeOffset(), sizeBytes, null);
+      try (BrokerBatches batches = batches()) {
+        return lastBatch(batches);
+      }
     }
     return lastBatch;
   }
 
-  /**
-   * Goes over the batches from an offset up to a position, and returns the last; null for none.
-   *
-   * @param producers takes the batches; null if their state is not rebuilt
-   */
-  Batch read(long fromOffset, long endPosition, BrokerProducers producers)
+  private Batch lastBatch(BrokerBatches batches) throws IOException, LoadFailure {
+    if (lastBatch == null) {
+      lastBatch = read(batches, find(batches, baseOffset + index.lastRelativeOffset()), null);
+    }
+    return lastBatch;
+  }
+
+  /** Gives the producers the batches from an offset up to a position. */
+  void read(long fromOffset, long endPosition, BrokerProducers producers)
       throws IOException, LoadFailure {
-    Batch last = find(fromOffset);
-    if (last != null && last.position() > endPosition) {
+    Batch first = find(fromOffset);
+    if (first != null && first.position() > endPosition) {
       throw new LoadFailure(
           Hazard.Cause.UNREADABLE_BATCH,
           log.path(),
           "offset " + fromOffset + " comes after a higher one");
     }
     try (BrokerBatches batches = new BrokerBatches(view, log.path(), endPosition)) {
-      long highest = -1;
-      for (Batch next = last; next != null; next = batches.at(last.end())) {
-        if (producers != null) {
-          requireNewTransaction(next, highest);
-          if (!producers.append(next, batches)) {
-            throw batches.unreadable(next, "a transaction marker");
-          }
+      read(batches, first, producers);
+    }
+  }
+
+  /**
+   * Goes over the batches from one on, and returns the last; null for none.
+   *
+   * @param producers takes the batches; null if their state is not rebuilt
+   */
+  private Batch read(BrokerBatches batches, Batch first, BrokerProducers producers)
+      throws IOException, LoadFailure {
+    Batch last = first;
+    long highest = -1;
+    for (Batch next = first; next != null; next = batches.at(last.end())) {
+      if (producers != null) {
+        requireNewTransaction(next, highest);
+        if (!producers.append(next, batches)) {
+          throw batches.unreadable(next, "a transaction marker");
         }
-        highest = Math.max(highest, next.lastOffset());
-        last = next;
       }
+      highest = Math.max(highest, next.lastOffset());
+      last = next;
     }
     return last;
   }
@@ -238,21 +254,25 @@ final class BrokerSegment {
   /** The first batch that reaches an offset, from where the index leads; null for none. */
   Batch find(long offset) throws IOException, LoadFailure {
     try (BrokerBatches batches = batches()) {
-      Batch before = null;
-      Batch batch = batches.at(index.positionOf(offset - baseOffset));
-      while (batch != null) {
-        if (version != CleanerProfile.V3_9) {
-          batches.requireBaseOffset(batch);
-        }
-        if (batch.header().baseOffset() >= offset) {
-          break;
-        }
-        before = batch;
-        batch = batches.at(batch.end());
-      }
-      boolean isExact = batch != null && batch.header().baseOffset() == offset;
-      return !isExact && before != null && before.lastOffset() >= offset ? before : batch;
+      return find(batches, offset);
     }
+  }
+
+  private Batch find(BrokerBatches batches, long offset) throws IOException, LoadFailure {
+    Batch before = null;
+    Batch batch = batches.at(index.positionOf(offset - baseOffset));
+    while (batch != null) {
+      if (version != CleanerProfile.V3_9) {
+        batches.requireBaseOffset(batch);
+      }
+      if (batch.header().baseOffset() >= offset) {
+        break;
+      }
+      before = batch;
+      batch = batches.at(batch.end());
+    }
+    boolean isExact = batch != null && batch.header().baseOffset() == offset;
+    return !isExact && before != null && before.lastOffset() >= offset ? before : batch;
   }
 
   /**
@@ -293,7 +313,7 @@ final class BrokerSegment {
   /** -1 if it cannot be read. */
   long timestampOfLastBatch() throws IOException {
     try (BrokerBatches batches = batches()) {
-      Batch last = lastBatch();
+      Batch last = lastBatch(batches);
       return last == null || batches.validAt(last.position()) == null ? -1 : last.maxTimestamp();
     } catch (LoadFailure e) {
       return -1;
