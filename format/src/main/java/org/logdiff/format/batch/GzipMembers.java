@@ -15,8 +15,10 @@ final class GzipMembers implements Decompressor {
   @Override
   public void decompress(byte[] source, int from, int length, PayloadBuffer into)
       throws MalformedPayload {
+    // To clear a buffer of the full size takes longer than to inflate a batch of one record.
+    int bufferBytes = Math.clamp(length, 1, INPUT_BYTES);
     try (InputStream in =
-        new GZIPInputStream(new ByteArrayInputStream(source, from, length), INPUT_BYTES)) {
+        new GZIPInputStream(new ByteArrayInputStream(source, from, length), bufferBytes)) {
       drain(in, into);
     } catch (IOException e) {
       throw new MalformedPayload(String.valueOf(e.getMessage()));
