@@ -134,7 +134,8 @@ public final class Usage {
   private final Set<Path> onlyDirectories = new HashSet<>();
 
   private Usage(EvidenceView view, UsageRequest request, Watcher watcher) {
-    this.view = view;
+    // A run that moves files must see each directory as it is at that moment.
+    this.view = request.makesRoom() ? view : LogDirectory.keepingListings(view);
     unread = UnreadFiles.fromNowOn(view);
     this.request = request;
     this.watcher = watcher;
