@@ -478,7 +478,7 @@ class LauncherIT {
 
   /** A compressed file counts 16 times, so 65 MiB stand for more than 1 GiB. */
   @ParameterizedTest
-  @CsvSource({"check,0,false", "start,0,false", "txns,0,false", "check,65,true"})
+  @CsvSource({"check,0,false", "start,0,false", "txns,0,false", "usage,0,false", "check,65,true"})
   void manySmallPartitionsOfOneBrokerNeedNoSecondCompiler(
       String command, int packedMib, boolean isUsed) throws Exception {
     for (int p = 0; p < 600; p++) {
@@ -526,6 +526,17 @@ class LauncherIT {
       Files.write(directory.resolve("%020d.log".formatted(segment)), new byte[10 << 20]);
     }
     assertEquals(isUsed, usesSecondCompiler(logs.toString(), "-p", "foo-0"));
+  }
+
+  /** A compressed file counts 16 times, and so few index entries stand for large batches. */
+  @ParameterizedTest
+  @CsvSource({"compare,false", "risk,true"})
+  void riskGetsTheSecondCompilerForLargeBatchesToo(String command, boolean isUsed)
+      throws Exception {
+    Path partition = Files.createDirectories(folder.resolve("logs/foo-0"));
+    Files.write(partition.resolve("0".repeat(20) + ".index"), new byte[8]);
+    Files.write(partition.resolve("0".repeat(20) + ".log.gz"), new byte[40 << 20]);
+    assertEquals(isUsed, usesSecondCompiler(command, partition.getParent().toString()));
   }
 
   @Test
