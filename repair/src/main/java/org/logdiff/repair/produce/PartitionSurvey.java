@@ -100,6 +100,11 @@ final class PartitionSurvey {
         && undone.contains(Exported.hash(Exported.nameOf(record.message(), record.offset())));
   }
 
+  /** After {@link #read}. */
+  long keysToRestore() {
+    return keys.values().stream().filter(key -> key.latestLine > 0 && key.needsUndoing()).count();
+  }
+
   boolean hasKeyInBothFiles() {
     return keys.values().stream().anyMatch(key -> key.latestLine > 0 && key.isInUndoneFile);
   }

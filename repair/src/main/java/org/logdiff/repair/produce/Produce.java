@@ -36,8 +36,8 @@ public final class Produce extends DirectCommand {
       log has, so it can be run again. In a compacted topic it also skips each key that has a newer
       record, and asks before it produces a key that may have been deleted since.
 
-        UNDONE_FILE        restores only the keys whose latest record is one of this file
-        --delete-new-keys  also deletes those of them that have no record in FILE
+        UNDONE_FILE        restores only the keys whose latest record is one of this file, after a yes
+        --delete-new-keys  also deletes those that have no record in FILE, and needs no such yes
 
       It needs the ACLs Read, Write and DescribeConfigs on the topics. CLIENT.PROPERTIES may be
       /dev/null.

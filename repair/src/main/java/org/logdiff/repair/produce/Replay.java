@@ -22,9 +22,11 @@ import org.logdiff.repair.writer.TopicRules;
 public final class Replay {
   static final String ONE_AT_A_TIME = "To produce several exports, run this once for each.";
 
+  static final String UNDOING = "This overrides the records of";
+
   private static final int KEYS_NAMED = 10;
 
-  /** Asks whether keys are to be produced although a producer may have deleted them. */
+  /** Asks whether records are to be produced that may override a deletion or a newer value. */
   public interface Approval {
     boolean isGiven(String question) throws IOException;
   }
@@ -103,6 +105,7 @@ public final class Replay {
           "the log serves no record with a key of the second file, so there is nothing to undo. "
               + ONE_AT_A_TIME);
     }
+    askAboutUndoing(approval);
     askAboutAbsentKeys(approval);
     file.forEach(record -> produce(record, writer));
     if (undoneFile.isPresent()) {
@@ -116,6 +119,26 @@ public final class Replay {
             outdated,
             declined > 0 ? " Skipped by your answer: " + declined + "." : "",
             deletesNewKeys ? " Keys deleted: " + deleted + "." : "");
+  }
+
+  /**
+   * A glob over two exports of one partition gives the same operands as an undo. Only the option
+   * that deletes new keys shows that an undo is meant.
+   */
+  private void askAboutUndoing(Approval approval) throws IOException {
+    long keys = surveys.values().stream().mapToLong(PartitionSurvey::keysToRestore).sum();
+    if (undoneFile.isPresent()
+        && !deletesNewKeys
+        && keys > 0
+        && !approval.isGiven(
+            "%s %s, so that %s the earlier record of %s again. Is that meant?"
+                .formatted(
+                    UNDOING,
+                    undoneFile.get().path(),
+                    Figures.count(keys, "key gets", "keys get"),
+                    file.path()))) {
+      throw new Stop("the second file is not to be undone. " + ONE_AT_A_TIME);
+    }
   }
 
   private void askAboutAbsentKeys(Approval approval) throws IOException {

@@ -32,6 +32,7 @@ public final class ListedLog implements Leaders {
   int leaderEpoch;
   boolean deletesNewKeys;
   boolean saysYes;
+  boolean meansToUndo = true;
   int questions;
   Runnable beforeSend = () -> {};
   Runnable afterSend = () -> {};
@@ -57,6 +58,9 @@ public final class ListedLog implements Leaders {
   }
 
   private boolean answer(String question) {
+    if (question.startsWith(Replay.UNDOING)) {
+      return meansToUndo;
+    }
     questions++;
     said.add(question);
     return saysYes;

@@ -105,6 +105,18 @@ class ReplayTest {
   }
 
   @Test
+  void theSecondOfTwoConsecutiveExportsIsUndoneOnlyAfterAYes() throws Exception {
+    serve("0 a 1", "1 a 2");
+    log.meansToUndo = false;
+
+    assertThrows(Stop.class, () -> produce(file("0 a 1"), file("1 a 2")));
+    assertEquals(2, log.records.size());
+
+    log.meansToUndo = true;
+    assertEquals(List.of("a=1"), produce(file("0 a 1"), file("1 a 2")));
+  }
+
+  @Test
   void aNewLeadersRecordIsNewerAlsoAtALowerOffset() throws Exception {
     serve("0 a old", "1 b kept");
     log.leaderEpoch++;

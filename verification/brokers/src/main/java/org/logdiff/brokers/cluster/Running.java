@@ -59,9 +59,9 @@ public final class Running {
     return this;
   }
 
-  /** Answers yes if {@code logdiff-repair produce} asks whether some keys should exist. */
+  /** Answers yes if {@code logdiff-repair produce} asks about an undo, or about absent keys. */
   public Running wantingAllKeys() throws IOException {
-    if (until("Type yes or no") != null) {
+    while (until("Type yes or no") != null) {
       type("yes");
     }
     return this;
