@@ -54,11 +54,16 @@ public final class Hold {
 
   /** Follows the script up to the point, at which it must arrive without a question. */
   public void await(Running script) throws IOException {
-    script.until(HELD, "Type ");
-    if (!isReached()) {
+    if (!isReachedBy(script)) {
       script.kill();
       throw new IllegalStateException("the program has not come to " + point);
     }
+  }
+
+  /** Follows the script up to the point, or up to its next question. */
+  public boolean isReachedBy(Running script) throws IOException {
+    script.until(HELD, "Type ");
+    return isReached();
   }
 
   public void release() throws IOException {

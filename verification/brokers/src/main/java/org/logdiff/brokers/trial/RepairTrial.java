@@ -243,7 +243,22 @@ public final class RepairTrial {
     before.expectIn(stage.control(), "after a run without --execute");
 
     Hold hold = new Hold(work, "taken-out1");
-    hold.await(tools.start(hold.variable() + "bash all.sh --execute"));
+    Running script = tools.start(hold.variable() + "bash all.sh --execute");
+    if (!hold.isReachedBy(script)) {
+      // A plan that rests on the operator's statement saves broker 2's values, and the stuck
+      // transaction keeps one of them out of that export.
+      expect(
+          true,
+          cluster.release().needsZooKeeper()
+              && script.hasSaid("could not export all values of " + ConsumerGroups.OFFSETS),
+          "the script asks only for the values that it could not export");
+      logdiff(
+          "export kafka2 -p %s --isolation read_uncommitted --out offsets.jsonl"
+              .formatted(ConsumerGroups.OFFSETS),
+          0);
+      script.type("yes");
+      hold.await(script);
+    }
     hold.kill();
     stage.awaitIsr(ConsumerGroups.OFFSETS, 1, 3);
     tools.start("bash all.sh --execute").ends(0, "carried out");
