@@ -41,6 +41,7 @@ public record TopicFacts(
    * @param laterRetention by replica, the next deletion of a compacted log if none is due yet
    * @param missingLeader the leader, if its replica was not given
    * @param awayForLong see {@code LongOutages}
+   * @param onlyReplicaAfterOutage the only given broker, if it has come back from such an outage
    */
   public record Searched(
       TopicPartition partition,
@@ -54,7 +55,8 @@ public record TopicFacts(
       Map<Long, Map<String, Optional<Obstacle>>> obstacles,
       Map<String, Obstacle> laterRetention,
       OptionalInt missingLeader,
-      List<Integer> awayForLong) {}
+      List<Integer> awayForLong,
+      Optional<Integer> onlyReplicaAfterOutage) {}
 
   /** How many of the topic's partitions were not searched. */
   public int unsearched() {

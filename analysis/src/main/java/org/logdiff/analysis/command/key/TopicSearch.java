@@ -176,7 +176,10 @@ final class TopicSearch {
             obstacles,
             laterRetention,
             isLeaderMissing ? OptionalInt.of(leader) : OptionalInt.empty(),
-            LongOutages.ofOthers(partition, cluster, read)));
+            LongOutages.ofOthers(partition, cluster, read),
+            read.size() == 1 && LongOutages.hadOne(partition, cluster, read.getFirst())
+                ? read.getFirst().nodeId()
+                : Optional.empty()));
   }
 
   private TombstoneSkipping.Chance skipping(ReplicaScan scan) {

@@ -2,6 +2,7 @@ package org.logdiff.cli.key.cause;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.command.key.KeyDiagnosis;
 import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.command.key.TopicFacts;
@@ -38,7 +39,7 @@ public final class MissingReplicaWords {
         .ifPresent(each ->
             answer.detail(leaderOf(each) + ". This answer assumes that it has the same records."));
     return partitions.stream()
-        .filter(each -> !each.awayForLong().isEmpty())
+        .filter(each -> !each.awayForLong().isEmpty() || each.onlyReplicaAfterOutage().isPresent())
         .findFirst()
         .map(MissingReplicaWords::outagesOf);
   }
@@ -46,7 +47,12 @@ public final class MissingReplicaWords {
   private static String outagesOf(TopicFacts.Searched searched) {
     return "Not all replicas of %s were given, and %s"
         .formatted(
-            Shown.partition(searched.partition()), LongOutages.inWords(searched.awayForLong()));
+            Shown.partition(searched.partition()),
+            LongOutages.inWords(
+                Stream.concat(
+                        searched.onlyReplicaAfterOutage().stream(), searched.awayForLong().stream())
+                    .sorted()
+                    .toList()));
   }
 
   /** A key without a record may belong to any partition. */
