@@ -80,10 +80,11 @@ public record ConsumerEffect(
     return isNow(present());
   }
 
-  /** The verdict names the stuck partitions, and the account of the cause counts the keys. */
+  /** The verdict names the stuck partitions, and an unproven account counts the keys. */
   boolean isToldNowhereElse() {
     return !readers.isEmpty()
         || switch (symptom) {
+          case KEYS_BACK -> findings.stream().noneMatch(PlacedFinding::isEffectOnlyProbable);
           case ABORTED_READ, ABORTED_READ_LATER, COMMITTED_HIDDEN, COMMITTED_HIDDEN_LATER -> true;
           default -> false;
         };

@@ -36,7 +36,7 @@ final class MoreEvidence {
         .filter(each -> each.correct().isEmpty() || each.silence().exists())
         .findFirst()
         .map(_ ->
-            "The controller's log may prove which broker is wrong: add --bootstrap-controller.");
+            "The controller's log may show the outage, and so decide more: add --bootstrap-controller.");
   }
 
   private static boolean lacksMetadataLog(Assessment partition) {
