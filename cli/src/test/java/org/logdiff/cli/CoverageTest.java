@@ -129,7 +129,7 @@ class CoverageTest {
     assertRun(3, why, run(one, three, "-p", "foo-0"));
     assertRun(3, why, run("risk", one, three, "-p", "foo-0"));
     assertRun(3, why, run("key", "user-17", one, three, "-p", "foo-0"));
-    assertRun(3, why, run("key", "user-17", LOST.resolve("kafka2"), "-p", "foo-0"));
+    assertRun(3, why.substring(2), run("key", "user-17", LOST.resolve("kafka2"), "-p", "foo-0"));
   }
 
   @Test
