@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.evidence.replica.MetadataLogEnd;
+import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.evidence.witness.RecordPoint;
+import org.logdiff.format.disk.EvidenceView;
 
 /** A restart of the whole cluster is no outage of one broker. */
 class LeaderlessAbsenceTest {
@@ -17,7 +20,7 @@ class LeaderlessAbsenceTest {
   void theTimeWithoutALeaderIsTakenOutOfAnAbsence(long fromMs, long untilMs, long leaderlessMs) {
     Leadership leadership =
         new Leadership(
-            null,
+            ClusterMetadataLog.read(EvidenceView.shared(), List.of(), Set.of()),
             "foo",
             List.of(ledBy(1, 0), ledBy(-1, 20), ledBy(1, 720), ledBy(-1, 900)),
             any -> MetadataLogEnd.NONE,
