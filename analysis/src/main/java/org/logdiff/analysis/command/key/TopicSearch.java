@@ -109,13 +109,39 @@ final class TopicSearch {
       Set<Bytes> aliases,
       Consumer<Bytes> everyKey,
       ClusterWord cluster) {
+    // LongOutages reads the last batch of each replica, so all stay open until the end.
+    Map<ReplicaSource, Replica> opened = new LinkedHashMap<>();
+    try {
+      search(partition, sources, aliases, everyKey, cluster, opened);
+    } finally {
+      opened.forEach(this::close);
+    }
+  }
+
+  private void close(ReplicaSource source, Replica replica) {
+    try {
+      replica.close();
+    } catch (IOException e) {
+      unread(source, Unreadable.why(e));
+    }
+  }
+
+  private void search(
+      TopicPartition partition,
+      List<ReplicaSource> sources,
+      Set<Bytes> aliases,
+      Consumer<Bytes> everyKey,
+      ClusterWord cluster,
+      Map<ReplicaSource, Replica> opened) {
     has(partition);
     Map<ReplicaSource, ReplicaScan> scans = new LinkedHashMap<>();
     Map<Long, Map<String, Optional<Obstacle>>> obstacles = new HashMap<>();
     Map<String, Obstacle> laterRetention = new LinkedHashMap<>();
     for (ReplicaSource source : sources) {
-      try (Replica replica = open(source).orElse(null)) {
+      try {
+        Replica replica = open(source).orElse(null);
         if (replica != null) {
+          opened.put(source, replica);
           ReplicaScan scan =
               new ReplicaScan(
                   replica,

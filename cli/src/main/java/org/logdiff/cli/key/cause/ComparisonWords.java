@@ -20,6 +20,7 @@ import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
@@ -65,6 +66,8 @@ public final class ComparisonWords {
   /** Empty unless the check of the only given replica has an error, or leaves something open. */
   public static Optional<String> doubtAbout(CheckedPartition checked) {
     return checked.findings().stream()
+        // The comparison has this finding too, and knows whether it concerns the key.
+        .filter(each -> each.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
         .filter(each -> each.severity() == Severity.ERROR)
         .map(FindingCertainty::summaryOf)
         .findFirst()
