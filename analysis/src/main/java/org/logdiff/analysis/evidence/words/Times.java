@@ -29,10 +29,9 @@ public final class Times {
     if (ms < 0 || ms > LAST_SHOWN_MS) {
       return Long.toString(ms);
     }
-    // A listing has a time in each row, and DateTimeFormatter takes longer than the rest of the
-    // row.
+    // DateTimeFormatter would take longer than all the rest of a listing's row.
     LocalDateTime time = LocalDateTime.ofEpochSecond(ms / 1000, 0, ZoneOffset.UTC);
-    char[] text = "0000-00-00T00:00:00.000Z".toCharArray();
+    StringBuilder text = new StringBuilder("0000-00-00T00:00:00.000Z");
     putDigits(text, 4, time.getYear());
     putDigits(text, 7, time.getMonthValue());
     putDigits(text, 10, time.getDayOfMonth());
@@ -40,12 +39,12 @@ public final class Times {
     putDigits(text, 16, time.getMinute());
     putDigits(text, 19, time.getSecond());
     putDigits(text, 23, (int) (ms % 1000));
-    return new String(text);
+    return text.toString();
   }
 
-  private static void putDigits(char[] text, int end, int number) {
+  private static void putDigits(StringBuilder text, int end, int number) {
     for (int at = end - 1, rest = number; rest > 0; at--, rest /= 10) {
-      text[at] = (char) ('0' + rest % 10);
+      text.setCharAt(at, (char) ('0' + rest % 10));
     }
   }
 
