@@ -340,7 +340,7 @@ class LastingFindingsTest {
             cluster.compare("--partition=ledger-0", "--plan"),
             cluster.compare("--partition=ledger-0", "--plan", "--known=" + known))) {
       assertEquals(!isCommit, run.text().contains("logdiff txns --bootstrap-server"), run.out());
-      assertEquals(isCommit, run.text().contains("ledger-0: it was committed"), run.out());
+      assertEquals(isCommit, run.text().contains("It was committed."), run.out());
       assertEquals(isCommit, run.text().contains("/dev/null}\" ledger 0 0"), run.out());
     }
   }

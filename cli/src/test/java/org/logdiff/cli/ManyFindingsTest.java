@@ -112,7 +112,7 @@ class ManyFindingsTest {
     }
     TestConsole test = TestConsole.screen();
     assertEquals(1, Program.run(test.console, cluster.toString()));
-    assertTrue(test.out().contains("It has 18 extra keys, in topic_1"), test::out);
+    assertTrue(test.out().contains("deleted keys again in 6 partitions of topic_1"), test::out);
     assertTrue(test.out().lines().count() <= 24, test::out);
     assertTrue(run(1).replaceAll("\\s+", " ").contains("missed 18 tombstones."));
   }

@@ -6,12 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Present;
 import org.logdiff.cli.output.text.Symptom;
@@ -121,14 +123,12 @@ public record ConsumerEffect(
 
   private String where() {
     List<String> partitions = partitions();
-    List<String> topics =
-        findings.stream().map(each -> each.assessment().topic()).distinct().toList();
+    Map<String, Long> lossesByTopic = new TreeMap<>();
+    for (PlacedFinding each : findings) {
+      lossesByTopic.merge(each.assessment().topic(), PlacedFinding.count(List.of(each)), Long::sum);
+    }
     return partitions.size() <= MOST_NAMES
         ? Words.and(partitions)
-        : Figures.count(partitions.size(), "partition")
-            + " of "
-            + (topics.size() <= MOST_NAMES
-                ? Words.and(topics)
-                : topics.getFirst() + " and " + Figures.count(topics.size() - 1, "more topic"));
+        : Figures.count(partitions.size(), "partition") + " of " + Phrases.topics(lossesByTopic);
   }
 }

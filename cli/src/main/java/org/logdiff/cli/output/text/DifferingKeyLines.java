@@ -1,7 +1,6 @@
 package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +18,6 @@ import org.logdiff.cli.output.text.PartitionDifference.Kind;
  */
 record DifferingKeyLines(
     List<PartitionDifference> partitions, Function<List<String>, String> subject) {
-  /** Beyond this length, no further topic is named. The first one always is. */
-  private static final int TOPIC_CHARACTERS = 24;
-
   /** A sentence for each set of brokers, or one for all if there are more sets than that. */
   List<String> sentences(int most, boolean namesTopics) {
     List<List<String>> sets =
@@ -63,7 +59,7 @@ record DifferingKeyLines(
         + (isOne ? " has " : " have ")
         + (partitions.stream().allMatch(PartitionDifference::isCountExact) ? "" : "at least ")
         + Words.and(counts)
-        + (namesTopics ? ", in " + topics(byTopic) : "")
+        + (namesTopics ? ", in " + Phrases.topics(byTopic) : "")
         + ".";
   }
 
@@ -75,23 +71,5 @@ record DifferingKeyLines(
       case IN_OPEN_TRANSACTION ->
           Figures.count(count, "key in an open transaction", "keys in open transactions");
     };
-  }
-
-  /** Those with the most keys come first. */
-  private static String topics(Map<String, Long> keysByTopic) {
-    List<String> all =
-        keysByTopic.keySet().stream()
-            .sorted(Comparator.comparing(keysByTopic::get).reversed())
-            .toList();
-    int named = 1;
-    while (named < all.size()
-        && String.join(", ", all.subList(0, named + 1)).length() <= TOPIC_CHARACTERS) {
-      named++;
-    }
-    List<String> words = new ArrayList<>(all.subList(0, named));
-    if (named < all.size()) {
-      words.add(Figures.count(all.size() - named, "more topic"));
-    }
-    return Words.and(words);
   }
 }

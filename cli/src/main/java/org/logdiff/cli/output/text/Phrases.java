@@ -25,6 +25,9 @@ import org.logdiff.format.TopicPartition;
 
 /** Words for values, the same wherever they appear. */
 public final class Phrases {
+  /** Beyond this length, no further topic is named. The first one always is. */
+  private static final int TOPIC_CHARACTERS = 24;
+
   /** More ranges than that help nobody; the JSON has them all. */
   private static final int RANGES_SHOWN = 6;
 
@@ -171,5 +174,23 @@ public final class Phrases {
       case WARNING -> Style.WARNING;
       case INFO -> Style.STRONG;
     };
+  }
+
+  /** Names the topics with the highest counts, and counts the others. */
+  public static String topics(Map<String, Long> countByTopic) {
+    List<String> all =
+        countByTopic.keySet().stream()
+            .sorted(Comparator.comparing(countByTopic::get).reversed())
+            .toList();
+    int named = 1;
+    while (named < all.size()
+        && String.join(", ", all.subList(0, named + 1)).length() <= TOPIC_CHARACTERS) {
+      named++;
+    }
+    List<String> words = new ArrayList<>(all.subList(0, named));
+    if (named < all.size()) {
+      words.add(Figures.count(all.size() - named, "more topic"));
+    }
+    return Words.and(words);
   }
 }
