@@ -32,7 +32,7 @@ class SmallHeapIT {
   void aChangelogOfTheOlderProtocolHasTheSameAnswerInAnyHeap() throws Exception {
     generate(
         "--shape outage --records 400000 --partitions 1 --records-per-batch 1 --value-bytes 8 --old-protocol");
-    assertSameInAnyHeap("Broker 2 is wrong", "-t", "store-changelog");
+    assertSameInAnyHeap("Most likely, broker 2 is wrong", "-t", "store-changelog");
   }
 
   @Test
