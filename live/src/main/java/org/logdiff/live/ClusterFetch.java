@@ -656,9 +656,15 @@ public final class ClusterFetch implements AutoCloseable {
     }
   }
 
-  /** Lets the further reads of this part get the metadata log below its latest snapshot too. */
-  void includeOlderMetadata() {
+  /**
+   * Lets the further reads of this part get the metadata log below its latest snapshot too.
+   *
+   * @return whether the next read is the first that asks a controller for those records
+   */
+  boolean includeOlderMetadata() {
+    boolean isFirst = controllers.isPresent() && !needsOlderMetadata;
     needsOlderMetadata = true;
+    return isFirst;
   }
 
   /** Gives each of these brokers its directory, so that all parts have the same brokers. */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.diagnosis.assess.KeyLists;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
@@ -75,9 +76,11 @@ public final class Confirmation {
     Confirmation confirmation = new Confirmation(fetch);
     Map<TopicPartition, List<Finding>> news = confirmation.newsIn(report);
     ComparisonReport last = report;
-    for (int read = 2; read <= MOST_READS && !news.isEmpty(); read++) {
-      if (news.values().stream().flatMap(List::stream).anyMatch(KindTable::lacksBeginning)) {
-        fetch.includeOlderMetadata(); // earlier settings tell a purge from a raised retention
+    int mostReads = MOST_READS;
+    for (int read = 2; read <= mostReads && !news.isEmpty(); read++) {
+      if (news.values().stream().flatMap(List::stream).anyMatch(Confirmation::dependsOnThePast)
+          && fetch.includeOlderMetadata()) {
+        mostReads++; // the older records can change a finding, which then needs a second read
       }
       fetch.readAgain(news.keySet());
       last = comparer.compare(news.keySet());
@@ -97,6 +100,14 @@ public final class Confirmation {
       fetch.discard(unconfirmed);
     }
     return new Outcome(last, unconfirmed.keySet());
+  }
+
+  /**
+   * Past outages and elections show which replica is correct, and earlier settings distinguish a
+   * purge from a raised retention.
+   */
+  private static boolean dependsOnThePast(Finding finding) {
+    return KindMeaning.asksWhoIsCorrect(finding) || KindTable.lacksBeginning(finding);
   }
 
   /** By fetched partition, the errors and warnings that no earlier read has shown. */

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.LeaderChangeMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,13 +87,33 @@ class MetadataLogFetchTest {
       replica.write("b", "2");
       replica.logStartOffset = node == 2 ? followerStart : 0;
     }
+    assertEquals(files, fetchedFiles(brokers, new Controller(metadataStart, hasOldest)));
+  }
+
+  @Test
+  void aMissedTombstoneGetsTheOutagesBelowTheLatestSnapshot() throws IOException {
+    ModelBrokers brokers = new ModelBrokers();
+    for (int node = 1; node <= 3; node++) {
+      ModelReplica replica = brokers.add(new TopicPartition("foo", 0), node, new ModelReplica());
+      replica.write("b", "1");
+      replica.write("a", "1");
+      replica.write("a", null);
+      replica.write("c", "1");
+      replica.clean(node == 2 ? new long[] {2} : new long[] {1, 2});
+    }
+    assertEquals(
+        "4-1.checkpoint 4.log 10-5.checkpoint", fetchedFiles(brokers, new Controller(4, true)));
+  }
+
+  /** The names of the metadata log's files after the last read, without their leading zeros. */
+  private String fetchedFiles(ModelBrokers brokers, Controller controller) throws IOException {
     brokers.settings.put(
         "foo", new FetchManifest.Settings(Map.of("cleanup.policy", "compact"), Map.of()));
     ClusterFetch fetch =
         new ClusterFetch(
             EvidenceView.shared(),
             brokers,
-            Optional.of(new Controller(metadataStart, hasOldest)),
+            Optional.of(controller),
             new FetchPlan(
                 PartitionSelection.ALL, any -> true, FetchPlan.Replicas.ALL, false, any -> {}),
             folder,
@@ -105,12 +126,10 @@ class MetadataLogFetchTest {
         ComparisonRequest.builder().threads(1).memoryBytes(32 << 20).listedFindings(1000).build());
 
     try (Stream<Path> all = Files.walk(folder)) {
-      assertEquals(
-          files,
-          all.filter(each -> each.getParent().endsWith(MetadataLogFetch.DIRECTORY))
-              .sorted()
-              .map(each -> each.getFileName().toString().replaceAll("\\b0+", ""))
-              .collect(Collectors.joining(" ")));
+      return all.filter(each -> each.getParent().endsWith(MetadataLogFetch.DIRECTORY))
+          .sorted()
+          .map(each -> each.getFileName().toString().replaceAll("\\b0+", ""))
+          .collect(Collectors.joining(" "));
     }
   }
 }
