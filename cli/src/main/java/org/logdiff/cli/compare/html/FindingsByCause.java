@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
 import org.logdiff.cli.output.text.Causes;
@@ -64,9 +66,14 @@ final class FindingsByCause {
           cause.stream()
               .collect(
                   Collectors.groupingBy(
-                      placed -> placed.finding().kind(), LinkedHashMap::new, Collectors.toList()))
+                      placed -> placed.finding().kind(),
+                      LinkedHashMap::new,
+                      Collectors.toCollection(ArrayList::new)))
               .values());
     }
+    // The example of a group should be a finding that all consumers can see.
+    groups.forEach(group ->
+        group.sort(Comparator.comparing(placed -> dependsOnIsolationLevel(placed.finding()))));
     Set<Finding> linked = Collections.newSetFromMap(new IdentityHashMap<>());
     sections.forEach(section -> linked.addAll(NumberedFindings.drawn(section)));
     for (List<PlacedFinding> group : groups) {
@@ -80,6 +87,11 @@ final class FindingsByCause {
       }
     }
     this.provesAll = provesAll || numbers.size() <= FEW_FINDINGS;
+  }
+
+  private static boolean dependsOnIsolationLevel(Finding finding) {
+    return finding.kind() == FindingKind.LOST_TOMBSTONE
+        && finding.effects().stream().anyMatch(effect -> effect.isolationLevel() != null);
   }
 
   /** An example of many markers is another object than the same finding in a list of them all. */

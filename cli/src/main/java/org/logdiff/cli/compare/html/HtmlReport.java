@@ -290,6 +290,9 @@ public final class HtmlReport {
     boolean areFolded = partitions.size() > FEW_PARTITIONS;
     if (areFolded) {
       html.element("h2", "Each partition");
+      html.note(
+          "For a partition's transactions, settings and files, write its page with --partition, or"
+              + " use --json.");
     }
     PartitionHtml section = new PartitionHtml(html, article);
     for (int i = 0; i < partitions.size(); i++) {

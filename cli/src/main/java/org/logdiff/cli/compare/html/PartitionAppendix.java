@@ -30,16 +30,32 @@ final class PartitionAppendix {
     this.html = html;
   }
 
-  void write(PartitionSummary summary) throws IOException {
+  /**
+   * @param isOneOfMany whether the page has many sections, in which the lists would bury the rest
+   */
+  void write(PartitionSummary summary, boolean isOneOfMany) throws IOException {
     PartitionReport partition = summary.report();
-    html.begin("details").element("summary", "Offsets, transactions, configuration and files");
+    html.begin("details")
+        .element(
+            "summary",
+            isOneOfMany ? "Offsets and files" : "Offsets, transactions, configuration and files");
     replicas(partition.replicas(), partition.background().coverage().isTiered());
     for (String line : summary.heldBack()) {
       html.note(line + ".");
     }
-    transactions(partition.transactions());
-    configuration(partition.evidence());
-    files(partition.evidence());
+    if (!isOneOfMany) {
+      transactions(partition.transactions());
+      configuration(partition.evidence());
+    }
+    List<ExaminedFile> files = new ArrayList<>();
+    partition.evidence().forEach(replica -> files.addAll(replica.files()));
+    if (!files.isEmpty()) {
+      fileCount(files);
+      if (!isOneOfMany
+          || files.stream().anyMatch(file -> file.sha256() != null || file.hasChanged())) {
+        fileList(files);
+      }
+    }
     html.end();
   }
 
@@ -144,12 +160,7 @@ final class PartitionAppendix {
     }
   }
 
-  private void files(List<ReplicaEvidence> evidence) throws IOException {
-    List<ExaminedFile> files = new ArrayList<>();
-    evidence.forEach(replica -> files.addAll(replica.files()));
-    if (files.isEmpty()) {
-      return;
-    }
+  private void fileCount(List<ExaminedFile> files) throws IOException {
     long changed = files.stream().filter(ExaminedFile::hasChanged).count();
     html.element("h3", "Files examined");
     html.element(
@@ -158,6 +169,9 @@ final class PartitionAppendix {
             + (changed == 0
                 ? "; none changed while they were read."
                 : "; " + changed + " changed while they were read."));
+  }
+
+  private void fileList(List<ExaminedFile> files) throws IOException {
     html.begin("details").element("summary", "List of files").begin("ul", "class", "files");
     for (ExaminedFile file : files.subList(0, Math.min(files.size(), MOST_FILES))) {
       html.begin("li").element("code", file.path().toString());

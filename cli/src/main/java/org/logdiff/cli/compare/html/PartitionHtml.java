@@ -50,7 +50,7 @@ final class PartitionHtml {
       readers(summary.readers().get());
     }
     new NotExaminedList(html).write("h3", partition.notExamined());
-    new PartitionAppendix(html).write(summary);
+    new PartitionAppendix(html).write(summary, isFolded);
     html.endLine();
   }
 

@@ -25,9 +25,12 @@ import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.ComparisonReport;
+import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.Golden;
 import org.logdiff.cli.PageSource;
+import org.logdiff.cli.Reports;
 import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.disk.EvidenceView;
@@ -222,6 +225,8 @@ class HtmlReportTest {
         text.contains("20,000 partitions: 19,800 consistent, 200 inconsistent; 200 errors."));
     assertTrue(text.contains("19,000 more partitions are not listed."));
     assertTrue(text.contains("2300 more topics are not listed."));
+    assertTrue(text.contains("Offsets and files"));
+    assertFalse(text.contains("Offsets, transactions, configuration and files"));
     assertTrue(text.contains("Those without a link have no section on this page."));
     assertEquals(1, page.getElementsByTagName("article").getLength());
     assertTrue(text.contains("lost-tombstone on kafka2: 200 errors in 200 partitions"));
@@ -256,6 +261,22 @@ class HtmlReportTest {
       assertTrue(text.contains(report.partitions().get(0).findings().get(i).fingerprint()));
       assertTrue(text.contains("\"key-" + i + "\""));
     }
+  }
+
+  @Test
+  void theExampleOfLostTombstonesIsOneThatAllConsumersSee() throws Exception {
+    PartitionReport partition = Pages.findings(50).partitions().getFirst();
+    List<Finding> findings = new ArrayList<>(partition.findings());
+    for (int i = 0; i < findings.size(); i++) {
+      String level = i == 2 ? null : "read_uncommitted";
+      findings.set(
+          i, findings.get(i).withEffects(List.of(new Effect("kafka2", level, "a value", null))));
+    }
+    Document page =
+        Pages.parsed(
+            Pages.of(Reports.of(partition.with(List.of(), findings, partition.outline())), true));
+    String example = page.getElementsByTagName("article").item(0).getTextContent();
+    assertTrue(example.contains("\"key-2\""), example);
   }
 
   /** The picture and the timeline of a sample, element by element. */
