@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.logdiff</groupId>
   <artifactId>logdiff-parent</artifactId>
-  <version>0.9.0</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>logdiff</name>
   <description>Offline forensics for Apache Kafka logs: which replica lost which tombstone or marker</description>

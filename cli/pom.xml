@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.logdiff</groupId>
     <artifactId>logdiff-parent</artifactId>
-    <version>0.9.0</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>logdiff-cli</artifactId>
   <name>logdiff cli</name>

@@ -9,7 +9,7 @@ images:
   # The image that you have built with bin/build-image.
   - name: logdiff
     newName: registry.example.com/logdiff
-    newTag: 0.9.0
+    newTag: 1.0.0
 configMapGenerator:
   - name: logdiff
     literals:

@@ -36,7 +36,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: logdiff
-          image: "logdiff:0.9.0"
+          image: "logdiff:1.0.0"
           imagePullPolicy: IfNotPresent
           args:
             - watch

@@ -4,7 +4,7 @@
   <!-- Without our parent, which would change the versions of the libraries that Spark brings. -->
   <groupId>org.logdiff</groupId>
   <artifactId>logdiff-spark-home</artifactId>
-  <version>0.9.0</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <description>An installation of Spark, for the tests of the adapter</description>
   <properties>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.logdiff</groupId>
     <artifactId>logdiff-parent</artifactId>
-    <version>0.9.0</version>
+    <version>1.0.0</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>logdiff-oracle-kafka-4.0</artifactId>
