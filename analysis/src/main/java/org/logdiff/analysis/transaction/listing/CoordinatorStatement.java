@@ -17,15 +17,4 @@ public record CoordinatorStatement(
     long producerId,
     CoordinatorEntry lastEntry,
     Optional<CoordinatorOutcome> outcome,
-    Optional<Long> markerBeforeData) {
-
-  /**
-   * Whether the last entry shows that a transaction of the producer has ended, in whichever way.
-   */
-  public boolean isEpochOver(ListedTransaction transaction) {
-    return transaction
-        .data()
-        .filter(data -> lastEntry.isAfterEpoch(producerId, data.lastEpoch()))
-        .isPresent();
-  }
-}
+    Optional<Long> markerBeforeData) {}
