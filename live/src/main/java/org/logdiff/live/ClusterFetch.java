@@ -561,7 +561,8 @@ public final class ClusterFetch implements AutoCloseable {
               ? "there is no compacted topic that this client may describe; name others with --topic"
               : "the replicas are on brokers "
                   + asked.values().iterator().next().described().replicas()
-                  + ", and none of these was asked for");
+                  + ", and each of them was given as a log dir or is not the broker that was asked for."
+                  + " To read log dirs alone, leave out --bootstrap-server");
     }
     return String.join(". ", reasons);
   }
