@@ -348,6 +348,7 @@ class RecordsAccountedForTest {
 
     says(
         salvage(3, sample.broker("kafka1"), "--beside", sample.broker("kafka2").toString()),
+        "They may be INCOMPLETE or WRONG",
         "no metadata log shows its outages");
   }
 

@@ -86,8 +86,11 @@ public final class SalvageRenderer {
     if (report.hasLoss()) {
       return "Some offsets are LOST";
     }
-    if (report.isOpen()) {
+    if (report.mayLackRecords()) {
       return "Other records may be MISSING";
+    }
+    if (report.isOpen()) {
+      return "They may be INCOMPLETE or WRONG";
     }
     if (report.conclusion().hasError()) {
       return "The new directory has a PROBLEM";

@@ -62,9 +62,14 @@ public record SalvageReport(
         hasLoss() || !errors.isEmpty() || !replacement.objections().isEmpty());
   }
 
-  /** Whether records may be missing although no hole shows it. */
+  /** Whether records may be missing or wrong. */
   public boolean isOpen() {
     return conclusion().isOpen();
+  }
+
+  /** Whether records may be missing although no hole shows it. */
+  public boolean mayLackRecords() {
+    return Conclusion.of(List.of(balance), List.of(), false).isOpen();
   }
 
   /** The absent offsets that are no holes. Beside a hole, unexplained ones say nothing new. */
