@@ -42,13 +42,14 @@ class WrongDiagnosisLawTest {
 
   /**
    * In 17 and 87, a step needs stopped replicas in the ISR. In 175, nothing shows the ISR, and a
-   * log ends below the others' high watermarks.
+   * log ends below the others' high watermarks. In 402211, the leader in the metadata log has
+   * crashed too.
    */
   @Test
   void noRebuildWriteOrStartCostsAValue() {
     holds(
         "replicas",
-        LongStream.of(3, 9, 17, 35, 42, 60, 87, 91, 175, 216),
+        LongStream.of(3, 9, 17, 35, 42, 60, 87, 91, 175, 216, 402211),
         Effort.of(16, 300),
         "rebuild-by-reassignment",
         "rebuild-on-disk",

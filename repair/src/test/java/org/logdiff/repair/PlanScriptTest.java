@@ -466,6 +466,33 @@ class PlanScriptTest {
     assertEquals(2, cluster.calls.stream().filter(call -> call.startsWith(export)).count());
   }
 
+  /** The files do not show whether the brokers run, and no replica is proven correct. */
+  @Test
+  void aMoveNeedsTheLogTailsOnlyWhileAReplicaIsOutOfTheIsr() throws Exception {
+    Placement placement =
+        new Placement(foo.replicas, List.of(1, 2, 3), List.of(), 2, null, null, Set.of(), Map.of());
+    Finding loss =
+        Reports.finding(FindingKind.LOST_TOMBSTONE, Bytes.ofUtf8("K"))
+            .withCauses(
+                List.of(
+                    new Reading(FindingKind.LOST_TOMBSTONE, List.of()),
+                    new Reading(FindingKind.UNEXPLAINED_LOSS, "kafka1", List.of())));
+    PartitionReport[] reports =
+        Stream.of(
+                Compared.of("foo", 9, 1, List.of(loss)),
+                Compared.of("bar", 9, 0, List.of(), id -> id != 2))
+            .map(each -> each.withBackground(each.background().withPlacement(placement)))
+            .toArray(PartitionReport[]::new);
+    tools.write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(reports)).plan());
+
+    foo.isr.remove(3);
+    execute().ends(1, "--tails", "Have you done it?");
+    assertEquals(List.of(), cluster.changes);
+    foo.isr.add(3);
+    execute().ends(1, "no broker has to start").never("--tails");
+    assertEquals(List.of("reassign 1,3,2", "elect"), cluster.changes.subList(0, 2));
+  }
+
   @Test
   void aChangeThatItCanOnlyShowIsNamedAtTheEndOfEachRun() throws Exception {
     Finding finding =

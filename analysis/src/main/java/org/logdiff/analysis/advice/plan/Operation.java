@@ -32,7 +32,7 @@ public record Operation(Type type, Nodes nodes) {
     }
   }
 
-  boolean starts() {
+  public boolean starts() {
     return type == Type.START || type == Type.START_IN_ORDER || type == Type.START_WHEN_SAFE;
   }
 }

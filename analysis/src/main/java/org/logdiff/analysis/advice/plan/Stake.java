@@ -89,11 +89,11 @@ enum Stake {
         : List.of();
   }
 
-  /** A replica that is stopped or has diverged joins the ISR only after a start. */
+  /** A replica that may be stopped, or has diverged, joins the ISR only after a start. */
   private static boolean impliesStart(Target target) {
     Assessment partition = target.assessment();
     return target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR)
-        && (partition.replicas().stream().anyMatch(partition::isAboutToStart)
+        && (!partition.replicas().stream().allMatch(partition::isRunning)
             || new LogTails(partition, List.of()).divergences().findAny().isPresent());
   }
 

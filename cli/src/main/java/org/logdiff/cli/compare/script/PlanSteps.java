@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.ClusterAction;
+import org.logdiff.analysis.advice.plan.Operation;
 import org.logdiff.analysis.advice.plan.Phase;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Precondition;
@@ -102,10 +103,28 @@ final class PlanSteps {
       note(action);
     }
     if (action.type() != ClusterAction.PAUSE_COMPACTION || runnable.isEmpty()) {
+      Call call = runnable.orElseGet(() -> calls.otherwise(action));
       add(
           PlanWords.of(action).title() + bytes(action),
-          runnable.orElseGet(() -> calls.otherwise(action)));
+          call.task == Task.SAVE_TAILS ? call.of(movedAfter(action)) : call);
     }
+  }
+
+  /**
+   * The partitions of a move that waits for the ISR, if a save of the log tails is only for the
+   * brokers that the operator would start for that move. Empty if the plan itself starts a broker.
+   */
+  private List<Assessment> movedAfter(Action save) {
+    if (plan.actions().stream()
+        .flatMap(action -> action.operations().stream())
+        .anyMatch(Operation::starts)) {
+      return List.of();
+    }
+    return plan.steps().get(numbers.get(save) - 1).actions().stream()
+        .filter(action -> action.type() == ClusterAction.MOVE_LEADERSHIP)
+        .filter(action -> calls.onCluster(action).isPresent())
+        .flatMap(action -> action.assessments().stream())
+        .toList();
   }
 
   /**
