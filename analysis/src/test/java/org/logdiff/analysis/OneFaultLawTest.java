@@ -43,6 +43,18 @@ class OneFaultLawTest {
     assertFalse(campaign.of(Count.DIFFERENT).isEmpty());
   }
 
+  /** The replica has lost two ABORT markers, and the files prove only one of these losses. */
+  @Test
+  void aReplicaWithALostMarkerDoesNotProveThatItsRecordWasCommitted() {
+    OneFaultCampaign campaign =
+        new OneFaultCampaign(
+            Fault.ofFiles(false).filter(fault -> fault.name().equals("TXNINDEX_EMPTIED")).toList(),
+            LongStream.of(403_216));
+
+    assertEquals(List.of(), campaign.violations());
+    assertFalse(campaign.of(Count.SOUND_IS_PROBABLY_WRONG).isEmpty());
+  }
+
   @Test
   void aSegmentThatWasRemovedEmptiedOrCut() {
     holdsFor(Fault.ofFiles(true));

@@ -3,6 +3,7 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.LostRange;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.UncleanElection;
@@ -16,6 +17,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.LifeEvent;
+import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 
 /**
@@ -30,7 +32,34 @@ public final class LostValueFindings {
     this.transactions = transactions;
   }
 
-  Finding finding(ValueFindings.Case lost) throws IOException {
+  /**
+   * @param causes the alternatives that the key's own history leaves
+   */
+  Finding finding(ValueFindings.Case lost, List<Reading> causes) throws IOException {
+    if (!causes.isEmpty() || !mayBeAborted(lost.difference())) {
+      return finding(lost).withCauses(causes);
+    }
+    return finding(lost)
+        .withCauses(
+            List.of(
+                new Reading(FindingKind.UNEXPLAINED_LOSS, List.of("the record was committed")),
+                new Reading(
+                    FindingKind.LOST_ABORT_MARKER,
+                    context.name(lost.difference().holder()),
+                    List.of("the record was aborted"))));
+  }
+
+  /**
+   * A replica that has lost one transaction marker can have lost others without a trace, also while
+   * it was in the ISR, as after the loss of a transaction index.
+   */
+  private boolean mayBeAborted(Difference difference) {
+    KeyEvaluation key = difference.key();
+    return key.partOf(key.history.at(difference.offset())) != null
+        && transactions.losses().stream().anyMatch(loss -> loss.replica() == difference.holder());
+  }
+
+  private Finding finding(ValueFindings.Case lost) throws IOException {
     KeyEvaluation key = lost.difference().key();
     ReplicaEvent event = lost.cause().event();
     boolean isCutOff = event instanceof UncleanElection.Event;

@@ -229,7 +229,7 @@ final class ValueFindings {
           .withCauses(all);
     }
     if (event instanceof ReplicaEvent.Loss) {
-      return new LostValueFindings(context, transactions).finding(first).withCauses(all);
+      return new LostValueFindings(context, transactions).finding(first, all);
     }
     firstOfLostCommits.putIfAbsent(first.cause.replica(), first);
     reportedCommits.add(Map.entry(first.cause.replica(), MissedCommit.abortOffset(event)));
