@@ -45,6 +45,22 @@ class PageOptionsTest {
         PosixFilePermissions.fromString("rw-------"), Files.getPosixFilePermissions(script));
   }
 
+  /** The repair program writes the next round's script into a directory that it then deletes. */
+  @Test
+  void onlyAUsersOwnRunSaysHowToRunTheScript() {
+    String hint = "Then carry out the plan: bash " + script + " --execute";
+    assertTrue(compare(1, "lost-tombstone", "--plan-script", script).err().contains(hint));
+
+    TestConsole outer = new TestConsole();
+    Path brokers = Samples.named("lost-tombstone").broker("kafka1").getParent();
+    assertEquals(
+        1,
+        Program.run(
+            outer.console.within(results -> results, outer.console.interruption()),
+            new String[] {brokers.toString(), "-p", "foo-0", "--plan-script", script.toString()}));
+    assertFalse(outer.err().contains(hint), outer.err());
+  }
+
   @Test
   void keysAndValuesIfTheyAreAskedFor() throws IOException {
     compare(1, "lost-tombstone", "--report", report, "--show-keys", "--show-values");

@@ -243,7 +243,7 @@ public final class PageOptions {
 
   /** Says how to run the script of the plan, if that is in a file. */
   void tellHowToRun(Console console) {
-    if (planScript != null && OutputFile.at(planScript).isStored()) {
+    if (planScript != null && OutputFile.at(planScript).isStored() && !console.isWithin()) {
       String start = "bash " + PosixShell.word(planScript);
       console.advise(
           "See what the script would change: " + start + " HOST:PORT [CLIENT.PROPERTIES]");

@@ -45,6 +45,7 @@ public final class Console {
   private Audience audience = Audience.ANYONE;
   private String resultsName = "standard output";
   private LongSupplier nanoClock = () -> 0;
+  private boolean isWithin;
   private final InputStream in;
   private final boolean inIsTerminal;
   private final Interruption interruption;
@@ -162,18 +163,26 @@ public final class Console {
    * the interruption ends a command and not the program.
    */
   public Console within(UnaryOperator<OutputStream> passage, Interruption ofCommand) {
-    return new Console(
-            new ResultStream(passage.apply(results)),
-            err,
-            outIsTerminal,
-            errIsTerminal,
-            printable,
-            environment,
-            in,
-            inIsTerminal,
-            ofCommand,
-            view)
-        .timedBy(nanoClock);
+    Console inner =
+        new Console(
+                new ResultStream(passage.apply(results)),
+                err,
+                outIsTerminal,
+                errIsTerminal,
+                printable,
+                environment,
+                in,
+                inIsTerminal,
+                ofCommand,
+                view)
+            .timedBy(nanoClock);
+    inner.isWithin = true;
+    return inner;
+  }
+
+  /** Whether another program runs the command, and tells the user itself how to go on. */
+  public boolean isWithin() {
+    return isWithin;
   }
 
   /**
