@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.Plan;
+import org.logdiff.cli.compare.summary.IncidentHistory;
 import org.logdiff.cli.compare.summary.LossRows;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.console.GivenInputs;
@@ -38,6 +39,7 @@ final class FirstScreen {
       LossRows losses,
       PartitionSummary pictured,
       FindingsByCause findings,
+      IncidentHistory history,
       Plan plan)
       throws IOException {
     html.begin("section", "class", plan.steps().isEmpty() ? "opening" : "opening with-plan");
@@ -59,6 +61,7 @@ final class FirstScreen {
       html.element("h2", "The replicas of " + pictured.name());
       new OutlineFigure(html, pictured.report(), findings.of(pictured)).draw();
     }
+    HistorySection.write(html, history);
     html.endLine();
     if (!plan.steps().isEmpty()) {
       new PlanList(html, askedKeys, inputs).write(plan);

@@ -17,7 +17,7 @@ final class HistorySection {
     if (causes.isEmpty() && events.isEmpty()) {
       return;
     }
-    html.begin("section", "class", "history").element("h2", "What happened").begin("ul");
+    html.begin("div", "class", "history").element("h2", "What happened").begin("ul");
     for (IncidentHistory.Event event : events) {
       html.begin("li")
           .element("time", Times.readable(event.atMs()), "datetime", Times.of(event.atMs()))

@@ -116,8 +116,8 @@ public final class HtmlReport {
             comparison.rows(keyLine),
             sections == 0 ? null : ordered.get(0),
             findings,
+            comparison.history(),
             result.plan());
-    HistorySection.write(html, comparison.history());
     NotesSection.write(html, notes);
     table(html, comparison.table(), reports(ordered.subList(0, sections)));
     FindingArticle article = new FindingArticle(html, keyLine, new ExhibitItem(html, keys));
