@@ -252,7 +252,7 @@ public final class ComparisonSummary {
     if (!effects.isEmpty()) {
       List<String> points = effects.stream().map(ConsumerEffect::inWords).toList();
       paragraphs.add(
-          causes.room() == Room.AMPLE && points.size() > 1
+          causes.room() != Room.LEAST && points.size() > 1
               ? new Paragraph(Style.PLAIN, "", points)
               : new Paragraph(String.join(" ", points)));
     }
@@ -271,7 +271,7 @@ public final class ComparisonSummary {
             brokerLogs(),
             premises(),
             causes.account().filter(any -> hasPast).flatMap(IncidentAccount::times),
-            MoreEvidence.controller(causes.findings()),
+            MoreEvidence.ofRunningCluster(causes.findings()),
             MoreEvidence.about(
                 hasPast
                         || (causes.account().isEmpty()

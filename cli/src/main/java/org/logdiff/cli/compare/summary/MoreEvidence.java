@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
@@ -26,17 +27,34 @@ final class MoreEvidence {
         .reduce((one, other) -> one + " " + other);
   }
 
-  /** Only the controller serves the metadata log, which shows the outages of a running cluster. */
-  static Optional<String> controller(List<PlacedFinding> findings) {
+  /**
+   * What can still show the outages of a running cluster. Only the controller serves the metadata
+   * log, and the brokers' text logs can be older than that log.
+   */
+  static Optional<String> ofRunningCluster(List<PlacedFinding> findings) {
     return findings.stream()
         .filter(each -> each.finding().severity() == Severity.ERROR)
         .filter(each -> KindMeaning.asksWhoIsCorrect(each.finding()))
-        .map(PlacedFinding::assessment)
-        .filter(each -> each.isFetched() && lacksMetadataLog(each))
-        .filter(each -> each.correct().isEmpty() || each.silence().exists())
-        .findFirst()
-        .map(_ ->
-            "The controller's log may show the outage, and so decide more: add --bootstrap-controller.");
+        .filter(each -> each.assessment().isFetched())
+        .flatMap(each -> nextHistory(each).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> nextHistory(PlacedFinding placed) {
+    Assessment partition = placed.assessment();
+    boolean isKeyOpen = partition.silence().exists();
+    if (lacksMetadataLog(partition)) {
+      return isKeyOpen || partition.correct().isEmpty()
+          ? Optional.of(
+              "The controller's log may show the outage, and so decide more: add --bootstrap-controller.")
+          : Optional.empty();
+    }
+    return isKeyOpen
+            && placed.finding().certainty() != FindingCertainty.PROVEN
+            && partition.facts().comparison().premises().brokerLogs() == null
+        ? Optional.of(
+            "The brokers' text logs may show the outage, and so decide more: add --broker-logs.")
+        : Optional.empty();
   }
 
   private static boolean lacksMetadataLog(Assessment partition) {

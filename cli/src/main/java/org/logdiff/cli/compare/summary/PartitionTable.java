@@ -188,7 +188,8 @@ public record PartitionTable(List<Line> lines) {
                   : loss.kind().isKnownMarker() && !loss.isKindInDoubt()
                       ? loss.kind().name()
                       : "marker";
-          return count(loss.count(), loss.isCountExact(), name) + mark(isProven);
+          boolean mayBeMarker = !loss.kind().isMarker() && loss.isKindInDoubt();
+          return count(loss.count(), loss.isCountExact(), name) + mark(isProven && !mayBeMarker);
         })
         .toList();
   }

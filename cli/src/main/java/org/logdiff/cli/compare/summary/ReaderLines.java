@@ -81,7 +81,7 @@ public final class ReaderLines {
     return Stream.concat(
             groups.entrySet().stream()
                 .limit(room.isTight() ? 1 : groups.size())
-                .map(each -> sentence(each.getKey(), each.getValue(), partitions)),
+                .map(each -> sentence(each.getKey(), each.getValue(), partitions, told)),
             unread.stream())
         .reduce((one, other) -> one + " " + other);
   }
@@ -110,11 +110,14 @@ public final class ReaderLines {
   }
 
   private static String sentence(
-      GroupStanding.Standing standing, List<String> groups, List<PartitionReport> partitions) {
+      GroupStanding.Standing standing,
+      List<String> groups,
+      List<PartitionReport> partitions,
+      Set<GroupStanding> told) {
     return sentence(
         standing,
         groups,
-        partitions.size() == 1 ? "" : " in " + where(partitions, standing),
+        partitions.size() == 1 ? "" : " in " + where(partitions, standing, told),
         isProvenRead(partitions),
         partitions.stream().mapToLong(each -> FurtherKeys.count(each.findings())).sum() == 1);
   }
@@ -175,13 +178,15 @@ public final class ReaderLines {
         };
   }
 
-  private static String where(List<PartitionReport> partitions, GroupStanding.Standing standing) {
+  private static String where(
+      List<PartitionReport> partitions, GroupStanding.Standing standing, Set<GroupStanding> told) {
     List<String> names =
         partitions.stream()
             .filter(each ->
                 each.background().readers() != null
                     && each.background().readers().stream()
-                        .anyMatch(reader -> reader.standing() == standing))
+                        .anyMatch(
+                            reader -> reader.standing() == standing && !told.contains(reader)))
             .map(PartitionReport::partition)
             .toList();
     return names.size() <= 2 ? Words.and(names) : names.size() + " partitions";
