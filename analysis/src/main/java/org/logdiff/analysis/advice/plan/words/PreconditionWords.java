@@ -46,7 +46,7 @@ final class PreconditionWords {
               ? "the TopicId is " + subject.targets().get(0).assessment().topicId()
               : "this is the cluster of the evidence, and that no topic was created again since";
       case REPLICAS_AS_LISTED ->
-          "the replicas are "
+          "the replicas, in any order, are "
               + (subject.targets().stream().anyMatch(PreconditionWords::isPartlyKnown)
                   ? "at least "
                   : "just ")
