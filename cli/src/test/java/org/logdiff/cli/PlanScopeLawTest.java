@@ -111,11 +111,21 @@ class PlanScopeLawTest {
     assertTrue(typesOf(actionsOf("compare", "--brokers-were", "down")).contains("keep-stopped"));
     assertEquals(expected, typesOf(actionsOf("compare")));
 
-    String line = "If broker 2 is down, run logdiff start before you start it.";
+    String line = "If any broker is down, run logdiff start before you start it.";
     for (String text : List.of(textOf(), textOf("--plan"))) {
       assertTrue(text.contains(line) && !text.contains("foo-1"), text);
     }
     assertFalse(textOf("--brokers-were", "running").contains(line));
+  }
+
+  /** The metadata log still names a leader, and any member of the ISR can be elected. */
+  @Test
+  void aPlanForCrashedBrokersStartsThemInOrder() throws IOException {
+    inSyncWithDamageOn(2).copiedNow(1, 2, 3);
+
+    assertFalse(typesOf(actionsOf("compare")).contains("start-in-order"));
+    List<String> steps = typesOf(actionsOf("compare", "--brokers-were", "down"));
+    assertTrue(steps.contains("start-in-order"), steps::toString);
   }
 
   private String textOf(String... options) {

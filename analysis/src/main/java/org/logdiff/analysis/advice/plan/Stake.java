@@ -2,7 +2,9 @@ package org.logdiff.analysis.advice.plan;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 
 /**
@@ -89,11 +91,18 @@ enum Stake {
         : List.of();
   }
 
-  /** A replica that may be stopped, or has diverged, joins the ISR only after a start. */
-  private static boolean impliesStart(Target target) {
+  /**
+   * A replica that is stopped or has diverged joins the ISR only after a start. A move is the first
+   * step that needs the cluster, so until then any broker may be down that is not known to run.
+   */
+  private static boolean impliesStart(Action action, Target target) {
     Assessment partition = target.assessment();
+    Predicate<AssessedReplica> mayBeStarted =
+        action.type() == ClusterAction.MOVE_LEADERSHIP
+            ? replica -> !partition.isRunning(replica)
+            : partition::isAboutToStart;
     return target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR)
-        && (!partition.replicas().stream().allMatch(partition::isRunning)
+        && (partition.replicas().stream().anyMatch(mayBeStarted)
             || new LogTails(partition, List.of()).divergences().findAny().isPresent());
   }
 
@@ -112,7 +121,7 @@ enum Stake {
       case LOG_TAILS ->
           isListed
               || action.has(Provision.START_COORDINATORS)
-              || action.targets().stream().anyMatch(Stake::impliesStart)
+              || action.targets().stream().anyMatch(target -> impliesStart(action, target))
               || action.operations().stream().anyMatch(Operation::starts);
       case GROUP_OFFSETS ->
           isListed

@@ -40,7 +40,8 @@ import org.logdiff.format.TopicPartition;
  * @param everInIsr those that have held the partition at some time
  * @param leftIsrMs by node id, when it last left the ISR
  * @param isUnderStrimzi whether a KafkaTopic was given for the topic, or the brokers are Strimzi's
- * @param areAllStopped whether the log dirs of all compared replicas have the clean shutdown marker
+ * @param areAllStopped whether the log dirs of all compared replicas have the clean shutdown
+ *     marker, or the operator states that their brokers were down
  * @param forecast present if an election is in sight, and the logs were opened for it
  * @param brokers by node id, what {@code BrokerCopies} says of the examined brokers
  * @param compaction the topic's cleanup policy and compaction lags, for a command that compares no
@@ -141,7 +142,17 @@ public record Placement(
     for (Replica replica : examined) {
       placement = placement.with(replica.nodeId(), replica.copy());
     }
-    return placement;
+    // After a crash of all nodes, the metadata log still names the last leader.
+    boolean haveAllCrashed =
+        examined.stream().anyMatch(each -> each.copy().reason() == BrokerCopy.Reason.STATED_DOWN)
+            && examined.stream().allMatch(each -> each.copy().presence() == Presence.DOWN)
+            && placement.brokers.keySet().containsAll(isr);
+    return haveAllCrashed
+        ? placement.changed(copy -> {
+          copy.leader = -1;
+          copy.areAllStopped = true;
+        })
+        : placement;
   }
 
   /** With the settings that a pause of compaction depends on. */
@@ -354,6 +365,7 @@ public record Placement(
 
   /** The components that a copy can replace. It takes the others from this record. */
   private final class Copy {
+    int leader = Placement.this.leader;
     Long asOfMs = Placement.this.asOfMs;
     boolean isUnderStrimzi = Placement.this.isUnderStrimzi;
     boolean areAllStopped = Placement.this.areAllStopped;

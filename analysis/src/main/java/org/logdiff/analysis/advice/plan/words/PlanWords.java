@@ -22,6 +22,7 @@ import org.logdiff.analysis.advice.plan.RescuePlan;
 import org.logdiff.analysis.advice.plan.RescueStep;
 import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.diagnosis.assess.Broker;
+import org.logdiff.analysis.evidence.replica.BrokerCopy.Presence;
 import org.logdiff.analysis.evidence.words.Words;
 
 /** A plan in English, with its commands. */
@@ -182,12 +183,21 @@ public final class PlanWords {
   /** One sentence for the brokers that may be down, although the plan takes them for running. */
   public static Optional<String> beforeAnyStart(Plan plan) {
     List<Broker> brokers = new NeededStarts(plan).leftToOperator();
-    return brokers.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "If "
-                + Words.or(Subject.names(brokers))
-                + " is down, run logdiff start before you start it.");
+    if (brokers.isEmpty()) {
+      return Optional.empty();
+    }
+    // If the others may be down too, the start of a correct replica with a short log loses records.
+    boolean areOthersUnknown =
+        plan.assessments().stream()
+            .anyMatch(partition ->
+                partition.replicas().stream()
+                    .filter(each -> brokers.stream().noneMatch(each.broker()::isSame))
+                    .anyMatch(each ->
+                        partition.placement().presenceOf(each.broker()) == Presence.UNKNOWN));
+    return Optional.of(
+        "If "
+            + (areOthersUnknown ? "any broker" : Words.or(Subject.names(brokers)))
+            + " is down, run logdiff start before you start it.");
   }
 
   /** A title as the middle of a sentence. Every title begins with an ordinary word. */
