@@ -111,7 +111,7 @@ class PlanScopeLawTest {
     assertTrue(typesOf(actionsOf("compare", "--brokers-were", "down")).contains("keep-stopped"));
     assertEquals(expected, typesOf(actionsOf("compare")));
 
-    String line = "If any broker is down, run logdiff start before you start it.";
+    String line = "If any broker is down, first run logdiff start on all log dirs.";
     for (String text : List.of(textOf(), textOf("--plan"))) {
       assertTrue(text.contains(line) && !text.contains("foo-1"), text);
     }

@@ -186,7 +186,7 @@ public final class PlanWords {
     if (brokers.isEmpty()) {
       return Optional.empty();
     }
-    // If the others may be down too, the start of a correct replica with a short log loses records.
+    // A correct replica with a short log can be elected, and only the others' logs show that.
     boolean areOthersUnknown =
         plan.assessments().stream()
             .anyMatch(partition ->
@@ -195,9 +195,11 @@ public final class PlanWords {
                     .anyMatch(each ->
                         partition.placement().presenceOf(each.broker()) == Presence.UNKNOWN));
     return Optional.of(
-        "If "
-            + (areOthersUnknown ? "any broker" : Words.or(Subject.names(brokers)))
-            + " is down, run logdiff start before you start it.");
+        areOthersUnknown
+            ? "If any broker is down, first run logdiff start on all log dirs."
+            : "If "
+                + Words.or(Subject.names(brokers))
+                + " is down, run logdiff start before you start it.");
   }
 
   /** A title as the middle of a sentence. Every title begins with an ordinary word. */
