@@ -24,6 +24,9 @@ public final class HistoryGenerator {
   /** The producers that write in transactions; the others are idempotent. */
   private final List<String> transactional;
 
+  /** Until then, no file shows the cleanup policy, so the model may ignore it. */
+  private boolean hasStatedPolicy;
+
   /** Those that write now: under {@link Life#APPLICATIONS} they come and go. */
   private final List<String> producers = new ArrayList<>(PRODUCERS);
 
@@ -411,7 +414,7 @@ public final class HistoryGenerator {
         happen(new Event.ExpireProducers(pick(cluster.inSync()).nodeId()));
       }
       default -> {
-        if (lives(Life.APPLICATIONS)) {
+        if (lives(Life.APPLICATIONS) || hasStatedPolicy) {
           allowDeletion();
         }
         happen(new Event.DeleteRecords(random.nextLong(end / 3 + 1)));
@@ -450,6 +453,7 @@ public final class HistoryGenerator {
   private void deleteOld() {
     if (chance(30)) {
       happen(new Event.SetPolicy(pick(List.of("compact", "delete", "compact,delete"))));
+      hasStatedPolicy = true;
     }
     if (cluster.deletesOld()) {
       long end = cluster.leader().logEndOffset();
