@@ -101,7 +101,8 @@ public final class NotExaminedLines {
   }
 
   private Map<String, Alike> kindOf(NotExamined gap) {
-    if (gap.leavesVerdictOpen()) {
+    // An undetermined comparison decides the exit status of txns, so the screen must name it.
+    if (gap.leavesVerdictOpen() || gap.has(NotExamined.Cause.COMPARISON_UNDETERMINED)) {
       return open;
     }
     return gap.has(NotExamined.Cause.LEFT_OUT_INPUT) ? leftOut : gap.isRemark() ? remarks : skipped;
