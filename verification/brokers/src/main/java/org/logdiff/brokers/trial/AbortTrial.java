@@ -325,7 +325,7 @@ public final class AbortTrial implements AutoCloseable {
     StrayBatch.write(first, "pay", producerId, 3, System.currentTimeMillis());
     JsonNode live = txns(1, "--bootstrap-server", first.address, "-t", "pay");
     expect(live, "does-not-help", true);
-    require(live.findValuesAsText("reason").equals(List.of("late-data")), live.toString());
+    require(live.at("/blocked/0/open/0/reason").asText().equals("late-data"), live.toString());
     JsonNode files = txns(1, first.logDir.toString(), "-t", "pay");
     require(files.findValue("outcome").isNull(), "the files say " + files);
     carryOut(live);
