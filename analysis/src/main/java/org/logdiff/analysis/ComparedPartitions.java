@@ -16,6 +16,7 @@ import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.transaction.health.LostMarker;
 import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import org.logdiff.analysis.report.CopyDoubt;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Verdict;
@@ -71,7 +72,8 @@ final class ComparedPartitions {
             new NotExamined(
                     null,
                     Shown.partition(partition),
-                    "whether a replica has missed a marker is not decided; run logdiff on the log dirs of all brokers",
+                    "whether a replica has missed a marker is not decided; "
+                        + wayToDecide(assessment),
                     false)
                 .withCause(
                     assessment.filter(Assessment::isCompared).isPresent()
@@ -79,6 +81,16 @@ final class ComparedPartitions {
                         : NotExamined.Cause.OTHER));
       }
     }
+  }
+
+  private static String wayToDecide(Optional<Assessment> partition) {
+    boolean mayBeRunningCopy =
+        partition.stream()
+            .flatMap(each -> each.allFindings().stream())
+            .anyMatch(each -> each.isDoubted(CopyDoubt.Reason.BROKER_MAY_HAVE_RUN));
+    return mayBeRunningCopy
+        ? "if the brokers were running during the copy, add --brokers-were running, and otherwise run logdiff start on all log dirs"
+        : "run logdiff on the log dirs of all brokers";
   }
 
   /** The outcomes of transactions are those of the markers, and consumers go by the index. */

@@ -59,6 +59,21 @@ class RunningBrokersTest {
     onAll(command, "--brokers-were", "down").assertIs(3);
   }
 
+  @Test
+  void txnsAsksTheSameQuestion() throws IOException {
+    List<Path> brokers =
+        Samples.named("healthy-transactions-tv2").copyTo(folder.resolve("transactions")).brokers();
+    for (Path broker : brokers) {
+      Files.delete(broker.resolve(".kafka_cleanshutdown"));
+    }
+    Path copy = brokers.getFirst().getParent();
+    Path checkpoint = brokers.get(1).resolve(CHECKPOINT);
+    Files.writeString(checkpoint, Files.readString(checkpoint).replace("foo 0 268", "foo 0 270"));
+
+    run("txns", copy).assertIs(3, "--brokers-were running");
+    run("txns", copy, "--brokers-were", "running").assertIs(0);
+  }
+
   @ParameterizedTest
   @CsvSource({"30,0", "12,3"})
   void aBrokerThatTheControllerDoesNotFenceWasRunning(int seconds, int status) throws IOException {

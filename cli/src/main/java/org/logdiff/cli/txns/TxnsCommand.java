@@ -34,6 +34,7 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.option.BrokerOption;
+import org.logdiff.cli.option.BrokersWereOption;
 import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.DetailOptions;
 import org.logdiff.cli.option.FormOptions;
@@ -146,6 +147,8 @@ public final class TxnsCommand extends ConsoleCommand {
       description =
           "How many ended transactions, blocked partitions and rows of figures to list. Default: what fits a screen; 100 with --verbose and in JSON.")
   private int limit;
+
+  @Mixin private BrokersWereOption brokersWere;
 
   @Mixin private DetailOptions details;
 

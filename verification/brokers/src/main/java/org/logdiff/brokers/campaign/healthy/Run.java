@@ -82,10 +82,15 @@ record Run(Evidence evidence, List<String> words, int status, String text, JsonN
         && json.at("/plan/steps/0").toString().contains(CONTROLLER);
   }
 
-  /** Whether the first step is a question, whose answer the trial gives in a second run. */
+  /**
+   * Whether the first step is a question, whose answer the trial gives in a second run. {@code
+   * txns} asks in a note.
+   */
   boolean asksWhetherRunning() {
     return !words.contains(BROKERS_WERE)
-        && (firstStepIs("ask-whether-running") || firstStepIs("check-brokers-are-down"));
+        && (command().equals("txns")
+            ? json.path("notExamined").toString().contains("add --brokers-were running")
+            : firstStepIs("ask-whether-running") || firstStepIs("check-brokers-are-down"));
   }
 
   /**
