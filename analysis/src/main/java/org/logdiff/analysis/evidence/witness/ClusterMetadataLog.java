@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.logdiff.analysis.evidence.replica.PartitionCopy;
@@ -36,6 +37,7 @@ public final class ClusterMetadataLog {
   private final List<TopicHistory> topics;
   private final Map<String, TopicHistory> byName = new HashMap<>();
   private final Map<KafkaUuid, TopicHistory> byId = new HashMap<>();
+  private final Map<KafkaUuid, Integer> partitionsAtCreation = new ConcurrentHashMap<>();
   private final Map<String, ConfigSetting> clusterConfig;
   private final List<ConfigSetting> brokerConfigChanges;
   private final List<BrokerEvent> brokerEvents;
@@ -329,6 +331,10 @@ public final class ClusterMetadataLog {
 
   /** How many partitions a topic was created with; 0 if the log does not reach back that far. */
   public int partitionsAtCreation(TopicHistory topic) {
+    return partitionsAtCreation.computeIfAbsent(topic.topicId(), _ -> countAtCreation(topic));
+  }
+
+  private int countAtCreation(TopicHistory topic) {
     // The records of one request are written in one batch, and so have one timestamp.
     return wasCreatedInKRaftMode(topic)
         ? (int)
