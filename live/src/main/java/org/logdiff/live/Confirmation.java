@@ -91,9 +91,7 @@ public final class Confirmation {
       if (findings.stream().anyMatch(finding -> finding.severity() == Severity.ERROR)) {
         unconfirmed.put(
             partition,
-            "served copies that differed from the other replicas in another way in each of "
-                + MOST_READS
-                + " reads; pause compaction of the topic, wait until no replica is catching up, and try again");
+            "served copies that differed from the other replicas in another way in each read; pause compaction of the topic, wait until no replica is catching up, and try again");
       }
     });
     if (!unconfirmed.isEmpty()) {
