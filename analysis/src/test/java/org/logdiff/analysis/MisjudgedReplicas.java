@@ -40,6 +40,14 @@ final class MisjudgedReplicas {
   private static final Set<Operation.Type> STARTS =
       Set.of(Operation.Type.START, Operation.Type.START_IN_ORDER, Operation.Type.START_WHEN_SAFE);
 
+  /** Their commands get no answer from crashed brokers, so the operator starts all of them. */
+  private static final Set<ClusterAction> NEED_CLUSTER =
+      Set.of(
+          ClusterAction.MOVE_LEADERSHIP,
+          ClusterAction.PAUSE_COMPACTION,
+          ClusterAction.REBUILD_BY_REASSIGNMENT,
+          ClusterAction.ABORT_TRANSACTION);
+
   private final ReplicaIncident incident;
   private final RunningCluster cluster;
   private final PrintedSaves saves;
@@ -120,7 +128,8 @@ final class MisjudgedReplicas {
     for (Target target : action.targets()) {
       if (target.partition().equals(ReplicaIncident.PARTITION)
           && action.type() instanceof ClusterAction type) {
-        if (target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR)) {
+        if (target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR)
+            || (isDown && NEED_CLUSTER.contains(type))) {
           start(cluster.replicas());
         }
         carryOut(type, target);

@@ -30,14 +30,9 @@ public record LogTails(Assessment partition, List<Broker> started) {
     Placement placement = partition.placement();
     return placement.isOffline()
         || placement.areAllStopped()
-        || (started.isEmpty() ? mayLeaderBeDown() : started.stream().anyMatch(placement::isLeader));
-  }
-
-  /** After a crash of all nodes, the metadata log still names the last leader. */
-  private boolean mayLeaderBeDown() {
-    return partition.replicas().stream()
-        .anyMatch(
-            each -> partition.placement().isLeader(each.broker()) && !partition.isRunning(each));
+        || (started.isEmpty()
+            ? partition.mayLeaderBeDown()
+            : started.stream().anyMatch(placement::isLeader));
   }
 
   boolean areOnEveryLeader() {

@@ -3,6 +3,7 @@ package org.logdiff.analysis.advice.plan;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.Placement;
@@ -16,7 +17,7 @@ public record NeededStarts(Plan plan) {
 
   /** Whether a step starts a broker, or changes something through the running cluster. */
   public boolean mayExist() {
-    return plan.actions().stream().anyMatch(NeededStarts::changesCluster);
+    return plan.actions().stream().anyMatch(NeededStarts::needsCluster);
   }
 
   /** Whether a step starts this broker. */
@@ -40,28 +41,30 @@ public record NeededStarts(Plan plan) {
   public boolean includeIfDown(Broker broker) {
     return !WholeBrokerPlanner.has(plan, Set.of(ClusterAction.KEEP_STOPPED), broker)
         && plan.actions().stream()
-            .filter(NeededStarts::changesCluster)
+            .filter(NeededStarts::needsCluster)
             .anyMatch(action -> needs(action, broker));
   }
 
   /**
-   * The brokers that get a replica by reassignment, and whose files fit both a running and a
-   * crashed broker. The plan does not start them, so their start is not simulated.
+   * The brokers that some step needs, and whose files fit both a running and a crashed broker. The
+   * plan does not start them, so their start is not simulated.
    */
   public List<Broker> leftToOperator() {
     return plan.actions().stream()
-        .filter(action -> action.type() == ClusterAction.REBUILD_BY_REASSIGNMENT)
-        .filter(action ->
-            action.targets(Provision.BROKER_MAY_BE_STOPPED).stream()
-                .anyMatch(each ->
-                    each.assessment().placement().presenceOf(action.broker()) == Presence.UNKNOWN))
-        .map(Action::broker)
+        .filter(NeededStarts::needsCluster)
+        .flatMap(action -> action.assessments().stream())
         .distinct()
-        .filter(broker -> !include(broker))
+        .flatMap(partition ->
+            partition.replicas().stream()
+                .filter(replica -> !partition.isAboutToStart(replica))
+                .map(AssessedReplica::broker)
+                .filter(broker -> partition.placement().presenceOf(broker) == Presence.UNKNOWN))
+        .distinct()
+        .filter(broker -> includeIfDown(broker) && !include(broker))
         .toList();
   }
 
-  private static boolean changesCluster(Action action) {
+  static boolean needsCluster(Action action) {
     return action.type() instanceof ClusterAction
         && action.type().effect() != ActionType.Effect.NONE;
   }

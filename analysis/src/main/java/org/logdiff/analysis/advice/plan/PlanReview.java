@@ -52,9 +52,9 @@ public final class PlanReview {
     review.saveEndedRecords();
     review.saveOpenRecords();
     review.saveUnrepairedLogs();
-    review.saveLogTails();
     review.saveGroupOffsets();
     new Pauses(review.steps).addFor(review.partitions);
+    review.saveLogTails(); // a pause needs running brokers too
     return PlannedStops.addedTo(review.steps.toList(), isrs);
   }
 
@@ -255,14 +255,14 @@ public final class PlanReview {
     boolean areAllSaved = false;
     for (int i = 0; i < steps.size(); i++) {
       List<Action> starts =
-          steps.get(i).actions().stream()
+          steps.get(i).inOrder().stream()
               .filter(action -> !Stake.LOG_TAILS.in(action).isEmpty())
               .toList();
       List<Broker> started = Operations.startedBy(starts);
       if (starts.isEmpty() || areAllSaved || (!started.isEmpty() && saved.containsAll(started))) {
         continue;
       }
-      List<LogTails> tails = tailsAtStake(starts.get(0), started, copiedUpTo(i));
+      List<LogTails> tails = tailsAtStake(starts.get(0), started);
       if (!tails.isEmpty()) {
         boolean isOfOne = started.size() == 1 && tails.stream().noneMatch(LogTails::awaitElection);
         steps.addPrecaution(
@@ -276,7 +276,8 @@ public final class PlanReview {
     }
   }
 
-  private List<LogTails> tailsAtStake(Action start, List<Broker> started, Set<String> copied) {
+  private List<LogTails> tailsAtStake(Action start, List<Broker> started) {
+    Set<String> copied = partitionsOf(steps.targetsBefore(start, PlanReview::copiesAllReplicas));
     List<LogTails> known =
         partitions.stream()
             .map(each -> new LogTails(each, started))
@@ -307,14 +308,14 @@ public final class PlanReview {
 
   /** The partitions of which all replicas are copied before the actions of a step. */
   private Set<String> copiedUpTo(int index) {
-    return steps
-        .targetsUpTo(
-            index,
-            action ->
-                action.type() == ClusterAction.SAVE_COPIES
-                    || action.type() == Note.COPY_BEFORE_ELECTION)
-        .stream()
-        .map(Target::partition)
-        .collect(Collectors.toSet());
+    return partitionsOf(steps.targetsUpTo(index, PlanReview::copiesAllReplicas));
+  }
+
+  private static boolean copiesAllReplicas(Action action) {
+    return action.type() == ClusterAction.SAVE_COPIES || action.type() == Note.COPY_BEFORE_ELECTION;
+  }
+
+  private static Set<String> partitionsOf(List<Target> targets) {
+    return targets.stream().map(Target::partition).collect(Collectors.toSet());
   }
 }

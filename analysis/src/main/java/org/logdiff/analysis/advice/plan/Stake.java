@@ -2,9 +2,7 @@ package org.logdiff.analysis.advice.plan;
 
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 
 /**
@@ -92,18 +90,16 @@ enum Stake {
   }
 
   /**
-   * A replica that is stopped or has diverged joins the ISR only after a start. A move is the first
-   * step that needs the cluster, so until then any broker may be down that is not known to run.
+   * A step that needs the cluster makes the operator start the brokers, if those are down. A
+   * replica that is stopped or has diverged joins the ISR only after a start.
    */
   private static boolean impliesStart(Action action, Target target) {
     Assessment partition = target.assessment();
-    Predicate<AssessedReplica> mayBeStarted =
-        action.type() == ClusterAction.MOVE_LEADERSHIP
-            ? replica -> !partition.isRunning(replica)
-            : partition::isAboutToStart;
-    return target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR)
-        && (partition.replicas().stream().anyMatch(mayBeStarted)
-            || new LogTails(partition, List.of()).divergences().findAny().isPresent());
+    boolean awaitsIsr = target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR);
+    return ((awaitsIsr || NeededStarts.needsCluster(action)) && partition.mayLeaderBeDown())
+        || (awaitsIsr
+            && (!partition.replicas().stream().allMatch(partition::isRunning)
+                || new LogTails(partition, List.of()).divergences().findAny().isPresent()));
   }
 
   boolean isRaisedBy(RescueStep step) {

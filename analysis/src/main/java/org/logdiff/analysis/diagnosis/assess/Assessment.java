@@ -418,6 +418,17 @@ public final class Assessment {
   }
 
   /**
+   * Whether the given files fit a crash of the leader. After a crash of all nodes, the metadata log
+   * still names the last leader.
+   */
+  public boolean mayLeaderBeDown() {
+    return placement().leader() >= 0
+        ? replicas.stream()
+            .anyMatch(each -> placement().isLeader(each.broker()) && !isRunning(each))
+        : replicas.stream().noneMatch(this::isRunning);
+  }
+
+  /**
    * Whether its broker is down, and the partition does without it. A partition without a leader may
    * need any of its replicas to get one. If the copy does not show whether the broker runs, a
    * replica that is out of sync counts as stopped.

@@ -22,7 +22,6 @@ import org.logdiff.analysis.advice.plan.RescuePlan;
 import org.logdiff.analysis.advice.plan.RescueStep;
 import org.logdiff.analysis.advice.plan.SpaceAction;
 import org.logdiff.analysis.diagnosis.assess.Broker;
-import org.logdiff.analysis.evidence.replica.BrokerCopy.Presence;
 import org.logdiff.analysis.evidence.words.Words;
 
 /** A plan in English, with its commands. */
@@ -186,19 +185,12 @@ public final class PlanWords {
     if (brokers.isEmpty()) {
       return Optional.empty();
     }
-    // A correct replica with a short log can be elected, and only the others' logs show that.
-    boolean areOthersUnknown =
-        plan.assessments().stream()
-            .anyMatch(partition ->
-                partition.replicas().stream()
-                    .filter(each -> brokers.stream().noneMatch(each.broker()::isSame))
-                    .anyMatch(each ->
-                        partition.placement().presenceOf(each.broker()) == Presence.UNKNOWN));
+    // A replica with a short log can be elected, and only the others' logs show that.
     return Optional.of(
-        areOthersUnknown
+        brokers.size() > 1
             ? "If any broker is down, first run logdiff start on all log dirs."
             : "If "
-                + Words.or(Subject.names(brokers))
+                + brokers.getFirst().name()
                 + " is down, run logdiff start before you start it.");
   }
 
