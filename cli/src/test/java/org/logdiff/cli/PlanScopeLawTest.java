@@ -107,7 +107,9 @@ class PlanScopeLawTest {
 
     cause(Mishap.CORRUPT_BATCH, 2);
     cluster.copiedNow(1, 2, 3);
-    assertEquals(expected, typesOf(actionsOf("compare", "--brokers-were", "running")));
+    assertEquals(
+        expected.stream().filter(type -> !type.equals("keep-uncommitted-tail")).toList(),
+        typesOf(actionsOf("compare", "--brokers-were", "running")));
     assertTrue(typesOf(actionsOf("compare", "--brokers-were", "down")).contains("keep-stopped"));
     assertEquals(expected, typesOf(actionsOf("compare")));
 
@@ -126,6 +128,29 @@ class PlanScopeLawTest {
     assertFalse(typesOf(actionsOf("compare")).contains("start-in-order"));
     List<String> steps = typesOf(actionsOf("compare", "--brokers-were", "down"));
     assertTrue(steps.contains("start-in-order"), steps::toString);
+  }
+
+  /** The short replica may be in another partition, or on a broker that is not given. */
+  @ParameterizedTest
+  @ValueSource(strings = {"123", "23", "12", "13"})
+  void aPlanSavesTheLogTailsBeforeItNeedsBrokersThatMayHaveCrashed(String given)
+      throws IOException {
+    inSyncWithDamageOn(given.contains("2") ? 2 : 3)
+        .set("cleanup.policy", "compact")
+        .copiedNow(1, 2, 3);
+    List<Integer> nodes = given.chars().map(Character::getNumericValue).boxed().toList();
+
+    assertEquals("keep-uncommitted-tail", firstSaveOrPause(actionsOn(nodes, "compare")));
+    assertEquals(
+        "pause-compaction",
+        firstSaveOrPause(actionsOn(nodes, "compare", "--brokers-were", "running")));
+  }
+
+  private static String firstSaveOrPause(List<JsonNode> actions) {
+    return typesOf(actions).stream()
+        .filter(List.of("keep-uncommitted-tail", "pause-compaction")::contains)
+        .findFirst()
+        .orElseGet(typesOf(actions)::toString);
   }
 
   private String textOf(String... options) {
@@ -207,8 +232,13 @@ class PlanScopeLawTest {
 
   /** Without the alternatives. */
   private List<JsonNode> actionsOf(String command, String... options) throws IOException {
+    return actionsOn(List.of(1, 2, 3), command, options);
+  }
+
+  private List<JsonNode> actionsOn(List<Integer> nodes, String command, String... options)
+      throws IOException {
     List<Object> words = new ArrayList<>(List.of(command, "-p", "foo-0"));
-    IntStream.rangeClosed(1, 3).forEach(node -> words.add(cluster.broker(node)));
+    nodes.forEach(node -> words.add(cluster.broker(node)));
     words.addAll(List.of(options));
     return JsonRun.of(words.toArray())
         .at("/plan/steps")

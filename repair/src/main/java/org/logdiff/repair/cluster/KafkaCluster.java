@@ -80,7 +80,7 @@ public final class KafkaCluster implements Cluster {
     } catch (RetriableException e) {
       clients.close();
       throw new ClusterFailure(
-          "no broker answers at %s. Check the address, and that CLIENT.PROPERTIES has the listener's security.protocol. If the cluster is slow, set READ_TIMEOUT_MS above %s."
+          "no broker answers at %s. Check the address, and that CLIENT.PROPERTIES has the listener's security.protocol. If the cluster is slow, set READ_TIMEOUT_MS above %s. If the brokers are down, run logdiff start on all log dirs before you start any."
               .formatted(clients.address(), patienceMs),
           false);
     } catch (UnsupportedVersionException e) {

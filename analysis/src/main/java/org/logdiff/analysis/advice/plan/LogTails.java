@@ -31,7 +31,7 @@ public record LogTails(Assessment partition, List<Broker> started) {
     return placement.isOffline()
         || placement.areAllStopped()
         || (started.isEmpty()
-            ? partition.mayLeaderBeDown()
+            ? partition.mayClusterBeDown()
             : started.stream().anyMatch(placement::isLeader));
   }
 

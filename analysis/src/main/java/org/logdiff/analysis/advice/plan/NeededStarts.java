@@ -3,6 +3,7 @@ package org.logdiff.analysis.advice.plan;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
@@ -46,25 +47,41 @@ public record NeededStarts(Plan plan) {
   }
 
   /**
-   * The brokers that some step needs, and whose files fit both a running and a crashed broker. The
-   * plan does not start them, so their start is not simulated.
+   * The brokers that some step needs, and that may be down. The plan does not start them, so their
+   * start is not simulated.
    */
   public List<Broker> leftToOperator() {
     return plan.actions().stream()
-        .filter(NeededStarts::needsCluster)
+        .filter(NeededStarts::takesBrokersForRunning)
         .flatMap(action -> action.assessments().stream())
         .distinct()
-        .flatMap(partition ->
-            partition.replicas().stream()
-                .filter(replica -> !partition.isAboutToStart(replica))
-                .map(AssessedReplica::broker)
-                .filter(broker -> partition.placement().presenceOf(broker) == Presence.UNKNOWN))
+        .flatMap(NeededStarts::mayBeDownIn)
         .distinct()
         .filter(broker -> includeIfDown(broker) && !include(broker))
         .toList();
   }
 
-  static boolean needsCluster(Action action) {
+  private static Stream<Broker> mayBeDownIn(Assessment partition) {
+    return partition.replicas().stream()
+        .filter(replica -> !partition.isAboutToStart(replica))
+        .map(AssessedReplica::broker)
+        .filter(broker ->
+            partition.mayClusterBeDown()
+                || partition.placement().presenceOf(broker) == Presence.UNKNOWN);
+  }
+
+  /**
+   * Whether an action needs running brokers and starts none, so that the operator starts them if
+   * they are down. The last steps of a plan follow a repair, for which they have been running.
+   */
+  static boolean takesBrokersForRunning(Action action) {
+    return needsCluster(action)
+        && action.phase() != Phase.FINISH
+        && !action.preconditions().contains(Precondition.BROKER_STOPPED)
+        && action.operations().stream().noneMatch(Operation::starts);
+  }
+
+  private static boolean needsCluster(Action action) {
     return action.type() instanceof ClusterAction
         && action.type().effect() != ActionType.Effect.NONE;
   }

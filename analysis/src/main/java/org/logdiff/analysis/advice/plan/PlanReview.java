@@ -54,7 +54,7 @@ public final class PlanReview {
     review.saveUnrepairedLogs();
     review.saveGroupOffsets();
     new Pauses(review.steps).addFor(review.partitions);
-    review.saveLogTails(); // a pause needs running brokers too
+    review.saveLogTails(); // after the pauses, which need running brokers too
     return PlannedStops.addedTo(review.steps.toList(), isrs);
   }
 
@@ -253,16 +253,22 @@ public final class PlanReview {
   private void saveLogTails() {
     List<Broker> saved = new ArrayList<>();
     boolean areAllSaved = false;
+    int firstStart =
+        steps.first(step ->
+            step.actions().stream()
+                .flatMap(action -> action.operations().stream())
+                .anyMatch(Operation::starts));
     for (int i = 0; i < steps.size(); i++) {
+      areAllSaved = areAllSaved || (i < firstStart && saveBeforeUnplannedStart(i));
       List<Action> starts =
-          steps.get(i).inOrder().stream()
+          steps.get(i).actions().stream()
               .filter(action -> !Stake.LOG_TAILS.in(action).isEmpty())
               .toList();
       List<Broker> started = Operations.startedBy(starts);
       if (starts.isEmpty() || areAllSaved || (!started.isEmpty() && saved.containsAll(started))) {
         continue;
       }
-      List<LogTails> tails = tailsAtStake(starts.get(0), started);
+      List<LogTails> tails = tailsAtStake(starts.get(0), started, copiedUpTo(i));
       if (!tails.isEmpty()) {
         boolean isOfOne = started.size() == 1 && tails.stream().noneMatch(LogTails::awaitElection);
         steps.addPrecaution(
@@ -276,8 +282,25 @@ public final class PlanReview {
     }
   }
 
-  private List<LogTails> tailsAtStake(Action start, List<Broker> started) {
-    Set<String> copied = partitionsOf(steps.targetsBefore(start, PlanReview::copiesAllReplicas));
+  /**
+   * Whoever finds the cluster down at a step starts all brokers. That start is not simulated, and
+   * concerns the replicas and partitions that were not given too, so no exception applies.
+   *
+   * @return whether the step has got the save
+   */
+  private boolean saveBeforeUnplannedStart(int index) {
+    List<Target> targets =
+        steps.get(index).inOrder().stream()
+            .filter(NeededStarts::takesBrokersForRunning)
+            .flatMap(action -> action.assessments().stream())
+            .filter(each -> each.mayClusterBeDown() && new LogTails(each, List.of()).areConcerned())
+            .map(each -> Target.of(each, List.of()))
+            .toList();
+    steps.addPrecaution(index, Note.KEEP_UNCOMMITTED_TAIL, null, targets);
+    return !targets.isEmpty();
+  }
+
+  private List<LogTails> tailsAtStake(Action start, List<Broker> started, Set<String> copied) {
     List<LogTails> known =
         partitions.stream()
             .map(each -> new LogTails(each, started))
@@ -308,14 +331,14 @@ public final class PlanReview {
 
   /** The partitions of which all replicas are copied before the actions of a step. */
   private Set<String> copiedUpTo(int index) {
-    return partitionsOf(steps.targetsUpTo(index, PlanReview::copiesAllReplicas));
-  }
-
-  private static boolean copiesAllReplicas(Action action) {
-    return action.type() == ClusterAction.SAVE_COPIES || action.type() == Note.COPY_BEFORE_ELECTION;
-  }
-
-  private static Set<String> partitionsOf(List<Target> targets) {
-    return targets.stream().map(Target::partition).collect(Collectors.toSet());
+    return steps
+        .targetsUpTo(
+            index,
+            action ->
+                action.type() == ClusterAction.SAVE_COPIES
+                    || action.type() == Note.COPY_BEFORE_ELECTION)
+        .stream()
+        .map(Target::partition)
+        .collect(Collectors.toSet());
   }
 }

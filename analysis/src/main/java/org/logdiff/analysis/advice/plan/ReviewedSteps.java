@@ -60,16 +60,6 @@ final class ReviewedSteps {
         .toList();
   }
 
-  /** Of the actions that come before one, also within its step. */
-  List<Target> targetsBefore(Action later, Predicate<Action> which) {
-    return steps.stream()
-        .flatMap(step -> step.inOrder().stream())
-        .takeWhile(action -> !action.equals(later))
-        .filter(which)
-        .flatMap(action -> action.targets().stream())
-        .toList();
-  }
-
   /** Makes an action a precaution of a step, so that it takes no line of the first screen. */
   void addPrecaution(int index, ActionType type, Broker broker, List<Target> targets) {
     if (!targets.isEmpty()) {
@@ -78,7 +68,8 @@ final class ReviewedSteps {
       // A script leaves the steps for applications to their owners, and so their saves too.
       Phase phase = step.phase() == Phase.APPLICATIONS ? step.phase() : type.phase();
       precautions.add(new Action(type, phase, broker, joined(targets)).asPrecaution());
-      precautions.sort(Comparator.comparing(NeededStarts::needsCluster)); // the saves come first
+      precautions.sort(
+          Comparator.comparing(NeededStarts::takesBrokersForRunning)); // the saves come first
       steps.set(index, new Plan.Step(precautions, step.actions(), step.alternatives()));
     }
   }

@@ -89,17 +89,12 @@ enum Stake {
         : List.of();
   }
 
-  /**
-   * A step that needs the cluster makes the operator start the brokers, if those are down. A
-   * replica that is stopped or has diverged joins the ISR only after a start.
-   */
-  private static boolean impliesStart(Action action, Target target) {
+  /** A replica that is stopped or has diverged joins the ISR only after a start. */
+  private static boolean impliesStart(Target target) {
     Assessment partition = target.assessment();
-    boolean awaitsIsr = target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR);
-    return ((awaitsIsr || NeededStarts.needsCluster(action)) && partition.mayLeaderBeDown())
-        || (awaitsIsr
-            && (!partition.replicas().stream().allMatch(partition::isRunning)
-                || new LogTails(partition, List.of()).divergences().findAny().isPresent()));
+    return target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR)
+        && (!partition.replicas().stream().allMatch(partition::isRunning)
+            || new LogTails(partition, List.of()).divergences().findAny().isPresent());
   }
 
   boolean isRaisedBy(RescueStep step) {
@@ -117,7 +112,7 @@ enum Stake {
       case LOG_TAILS ->
           isListed
               || action.has(Provision.START_COORDINATORS)
-              || action.targets().stream().anyMatch(target -> impliesStart(action, target))
+              || action.targets().stream().anyMatch(Stake::impliesStart)
               || action.operations().stream().anyMatch(Operation::starts);
       case GROUP_OFFSETS ->
           isListed

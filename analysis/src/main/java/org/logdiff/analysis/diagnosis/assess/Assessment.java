@@ -418,14 +418,13 @@ public final class Assessment {
   }
 
   /**
-   * Whether the given files fit a crash of the leader. After a crash of all nodes, the metadata log
-   * still names the last leader.
+   * Whether the given files fit a cluster in which no broker runs. After a crash of all nodes, the
+   * metadata log still has the last leader and ISR.
    */
-  public boolean mayLeaderBeDown() {
-    return placement().leader() >= 0
-        ? replicas.stream()
-            .anyMatch(each -> placement().isLeader(each.broker()) && !isRunning(each))
-        : replicas.stream().noneMatch(this::isRunning);
+  public boolean mayClusterBeDown() {
+    return replicas.stream().noneMatch(this::isRunning)
+        && (placement().leader() < 0
+            || !replicas.stream().map(AssessedReplica::broker).allMatch(placement()::isOutOfIsr));
   }
 
   /**

@@ -106,24 +106,24 @@ final class PlanSteps {
       Call call = runnable.orElseGet(() -> calls.otherwise(action));
       add(
           PlanWords.of(action).title() + bytes(action),
-          call.task == Task.SAVE_TAILS ? call.of(movedAfter(action)) : call);
+          call.task == Task.SAVE_TAILS ? call.of(neededAfter(action)) : call);
     }
   }
 
   /**
-   * The partitions of a move that waits for the ISR, if a save of the log tails is only for the
-   * brokers that the operator would start for that move. Empty if the plan itself starts a broker.
+   * The partitions of a step, if its save of the log tails is only for the brokers that the
+   * operator would start for that step. Empty if the plan itself starts a broker.
    */
-  private List<Assessment> movedAfter(Action save) {
+  private List<Assessment> neededAfter(Action save) {
     if (plan.actions().stream()
         .flatMap(action -> action.operations().stream())
         .anyMatch(Operation::starts)) {
       return List.of();
     }
     return plan.steps().get(numbers.get(save) - 1).actions().stream()
-        .filter(action -> action.type() == ClusterAction.MOVE_LEADERSHIP)
-        .filter(action -> calls.onCluster(action).isPresent())
-        .flatMap(action -> action.assessments().stream())
+        .flatMap(action -> Scripted.targetsOfTopics(action).stream())
+        .map(Target::assessment)
+        .distinct()
         .toList();
   }
 

@@ -196,7 +196,8 @@ public record SaveWords(Subject subject) {
             .say(
                 "Before "
                     + hosts
-                    + " starts, save the batches that it may truncate. A whole copy from after its stop counts too.",
+                    + " starts, save the batches that it may truncate. A whole copy from after its stop counts too"
+                    + (isOfOne ? "." : ", and a running broker needs no save."),
                 export(Command.of("logdiff export", HostCommands.LOG_DIRS), "tails"));
     return puttingTailsBack(isOfOne ? advice : advice.on(Nodes.REPLICAS))
         .sayIf(
@@ -208,7 +209,7 @@ public record SaveWords(Subject subject) {
   static AdviceBuilder puttingTailsBack(AdviceBuilder advice) {
     return advice
         .toUndo(
-            "If records are missing after the start, produce them again; those still in the log are skipped. SAVED is the partition's directory among the saved tails."
+            "If records are missing after the start, produce them again; those still in the log are skipped. SAVED is the partition's directory among the saved tails. Do this with the save of each broker, because a short replica's save lacks them too."
                 + NO_OTHER_WRITERS,
             Command.of(
                 "logdiff export \"${SAVED:?}\"",
