@@ -326,7 +326,8 @@ public final class AbortTrial implements AutoCloseable {
     JsonNode live = txns(1, "--bootstrap-server", first.address, "-t", "pay");
     expect(live, "does-not-help", true);
     require(live.at("/blocked/0/open/0/reason").asText().equals("late-data"), live.toString());
-    JsonNode files = txns(1, first.logDir.toString(), "-t", "pay");
+    // The files cannot tell data that has just arrived from a transaction that has just begun.
+    JsonNode files = txns(0, first.logDir.toString(), "-t", "pay");
     require(files.findValue("outcome").isNull(), "the files say " + files);
     carryOut(live);
     // The late batch has taken the producer's next sequence number.
