@@ -326,8 +326,10 @@ public final class AbortTrial implements AutoCloseable {
     JsonNode live = txns(1, "--bootstrap-server", first.address, "-t", "pay");
     expect(live, "does-not-help", true);
     require(live.at("/blocked/0/open/0/reason").asText().equals("late-data"), live.toString());
-    // The files cannot tell data that has just arrived from a transaction that has just begun.
-    JsonNode files = txns(0, first.logDir.toString(), "-t", "pay");
+    // For some seconds, the files also fit a transaction that has just begun.
+    LogdiffRun ofFiles = run(first.logDir.toString(), "-t", "pay");
+    JsonNode files = ofFiles.json();
+    require(ofFiles.status() == (files.findValue("young").asBoolean() ? 0 : 1), ofFiles.text());
     require(files.findValue("outcome").isNull(), "the files say " + files);
     carryOut(live);
     // The late batch has taken the producer's next sequence number.
