@@ -139,7 +139,8 @@ class GeneratedShapesTest {
             .build();
     Plan plan = Comparison.result(EvidenceView.shared().newRun(), request, Progress.NONE).plan();
     assertEquals(
-        List.of(2), new NeededStarts(plan).leftToOperator().stream().map(Broker::nodeId).toList());
+        List.of(1, 2, 3),
+        new NeededStarts(plan).leftToOperator().stream().map(Broker::nodeId).toList());
   }
 
   private List<Path> generate(String shape, String codec, int partitions, boolean isLost)

@@ -42,16 +42,15 @@ class WrongDiagnosisLawTest {
 
   /**
    * In 17 and 87, a step needs stopped replicas in the ISR. In 175, nothing shows the ISR, and a
-   * log ends below the others' high watermarks. In 402211, the leader in the metadata log has
-   * crashed too.
+   * log ends below the others' high watermarks. In 79, 147 and 402211, all brokers have crashed,
+   * and the first step needs them.
    */
   @Test
   void noRebuildWriteOrStartCostsAValue() {
     holds(
         "replicas",
-        LongStream.of(3, 9, 17, 35, 42, 60, 87, 91, 175, 216, 402211),
+        LongStream.of(3, 9, 17, 35, 42, 60, 79, 87, 91, 110, 147, 175, 216, 353, 402211),
         Effort.of(16, 300),
-        "rebuild-by-reassignment",
         "rebuild-on-disk",
         "write-tombstones",
         "write-keys",
@@ -60,6 +59,7 @@ class WrongDiagnosisLawTest {
         "start-broker",
         "start-in-order",
         "move-leadership",
+        "pause-compaction",
         "a start after the plan");
   }
 

@@ -51,7 +51,13 @@ class CleanerAgreementTest {
       damage(base);
       List<String> steps = usage("--deep", "-t", "foo").get("plan").findValuesAsText("type");
       assertEquals(
-          List.of("pause-compaction", "check-damage", "resume-compaction", "comparison-clean"),
+          List.of(
+              "keep-uncommitted-tail",
+              "start-simulated",
+              "pause-compaction",
+              "check-damage",
+              "resume-compaction",
+              "comparison-clean"),
           steps);
       says(run("usage", broker(1), "--deep"), "damaged from offset " + base);
       says(run("clean", broker(1), "-p", "foo-0", "--suppose-pass"), "with a new checksum");

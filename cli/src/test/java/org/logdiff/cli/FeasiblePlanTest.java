@@ -173,6 +173,7 @@ class FeasiblePlanTest {
         List.of(
             "find-other-replicas",
             "save-open-records",
+            "keep-uncommitted-tail",
             "pause-compaction",
             "find-outcome",
             "save-copies",

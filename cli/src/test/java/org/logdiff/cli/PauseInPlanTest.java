@@ -75,6 +75,7 @@ class PauseInPlanTest {
     describe("min.compaction.lag.ms=" + Long.MAX_VALUE, "1,2,3");
     assertEquals(
         List.of(
+            "keep-uncommitted-tail",
             "save-copies",
             "save-disputed-values",
             "rebuild-by-reassignment",
@@ -117,7 +118,7 @@ class PauseInPlanTest {
 
   private void assertReconciliationIsPaused() throws IOException {
     List<String> types = types();
-    assertEquals("pause-reconciliation", types.get(0));
+    assertEquals(List.of("keep-uncommitted-tail", "pause-reconciliation"), types.subList(0, 2));
     assertEquals("resume-reconciliation", types.get(types.indexOf("write-for-consumers") - 1));
   }
 

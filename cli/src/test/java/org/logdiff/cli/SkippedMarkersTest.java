@@ -159,6 +159,7 @@ class SkippedMarkersTest {
             "hold-producer",
             "save-wrong-outcomes",
             "keep-committed-transaction",
+            "keep-uncommitted-tail",
             "abort-transaction",
             "commit-transaction",
             "correct-wrong-outcomes"),

@@ -66,7 +66,7 @@ class PartialRebuildTest {
     assertTrue(PlanWords.of(parts.get(1)).title().endsWith("once broker 4 is started"));
     assertEquals(
         List.of(false, true),
-        PlanWords.of(plan.actions().get(0)).instructions().stream()
+        PlanWords.of(plan.steps().get(0).actions().get(0)).instructions().stream()
             .flatMap(each -> each.commands().stream())
             .map(Command::text)
             .filter(text -> text.startsWith("echo"))

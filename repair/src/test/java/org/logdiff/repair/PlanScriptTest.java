@@ -468,7 +468,7 @@ class PlanScriptTest {
 
   /** The files do not show whether the brokers run, and no replica is proven correct. */
   @Test
-  void aMoveNeedsTheLogTailsOnlyWhileAReplicaIsOutOfTheIsr() throws Exception {
+  void aClusterThatAnswersNeedsNoSaveOfLogTails() throws Exception {
     Placement placement =
         new Placement(foo.replicas, List.of(1, 2, 3), List.of(), 2, null, null, Set.of(), Map.of());
     Finding loss =
@@ -483,13 +483,11 @@ class PlanScriptTest {
                 Compared.of("bar", 9, 0, List.of(), id -> id != 2))
             .map(each -> each.withBackground(each.background().withPlacement(placement)))
             .toArray(PartitionReport[]::new);
-    tools.write("script", Comparison.resultOf(EvidenceView.shared(), Reports.of(reports)).plan());
+    Plan plan = Comparison.resultOf(EvidenceView.shared(), Reports.of(reports)).plan();
+    assertTrue(plan.actions().getFirst().isForUnplannedStart());
+    tools.write("script", plan);
 
-    foo.isr.remove(3);
-    execute().ends(1, "--tails", "Have you done it?");
-    assertEquals(List.of(), cluster.changes);
-    foo.isr.add(3);
-    execute().ends(1, "no broker has to start").never("--tails");
+    execute().ends(1).never("--tails");
     assertEquals(List.of("reassign 1,3,2", "elect"), cluster.changes.subList(0, 2));
   }
 

@@ -23,7 +23,7 @@ import org.logdiff.format.Bytes;
 
 /** Which replica tells the truth, and what is to be done, by what was found. */
 class OverallRemedyTest {
-  private static final String REPAIR = "move pause save rebuild compare resume restore";
+  private static final String REPAIR = "keep move pause save rebuild compare resume restore";
 
   @ParameterizedTest
   @CsvSource({
@@ -31,16 +31,16 @@ class OverallRemedyTest {
     "LOST_TOMBSTONE k2, k1 k3, " + REPAIR,
     "LOST_ABORT_MARKER k2, k1 k3, " + REPAIR,
     "LOST_END_MARKER k1, k2 k3, " + REPAIR,
-    "LOST_TOMBSTONE k2; LOST_COMMIT_MARKER k3, k1, move pause save rebuild rebuild compare resume restore",
-    "TOMBSTONE_GONE_BEFORE_CATCH_UP k3, k1 k2, keep pause save rebuild compare resume",
-    "TOMBSTONE_AT_RISK k3, k1 k2, keep pause save rebuild compare resume",
-    "DAMAGED_BATCH k2, k1 k3, move pause save rebuild compare resume restore check",
-    "UNEXPLAINED_LOSS k2, k1 k3, move save rebuild compare restore",
-    "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; LOST_TOMBSTONE k3, '', pause save write compare resume",
-    "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; UNEXPLAINED_LOSS k3, '', pause save choose choose compare resume",
+    "LOST_TOMBSTONE k2; LOST_COMMIT_MARKER k3, k1, keep move pause save rebuild rebuild compare resume restore",
+    "TOMBSTONE_GONE_BEFORE_CATCH_UP k3, k1 k2, keep keep pause save rebuild compare resume",
+    "TOMBSTONE_AT_RISK k3, k1 k2, keep keep pause save rebuild compare resume",
+    "DAMAGED_BATCH k2, k1 k3, keep move pause save rebuild compare resume restore check",
+    "UNEXPLAINED_LOSS k2, k1 k3, keep move save rebuild compare restore",
+    "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; LOST_TOMBSTONE k3, '', keep pause save write compare resume",
+    "LOST_TOMBSTONE k1; LOST_TOMBSTONE k2; UNEXPLAINED_LOSS k3, '', keep pause save choose choose compare resume",
     "CONFLICTING_RECORD k2, '', keep save export start compare",
-    "DISPUTED_VALUE -, '', save choose choose compare",
-    "LOST_END_MARKER -, '', pause save choose choose compare resume"
+    "DISPUTED_VALUE -, '', keep save choose choose compare",
+    "LOST_END_MARKER -, '', keep pause save choose choose compare resume"
   })
   void byWhatWasFound(String found, String truthful, String actions) {
     assertEquals(

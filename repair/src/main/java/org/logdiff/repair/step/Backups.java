@@ -135,13 +135,6 @@ final class Backups {
   }
 
   void saveTails(Step step) throws IOException {
-    if (!step.partitions().isEmpty()) {
-      run.picture.look();
-      if (run.picture.areAllInSync(step.partitions())) {
-        run.operator.say("All replicas are in the ISR, so no broker has to start.");
-        return;
-      }
-    }
     Optional<String> logDirs =
         step.broker() == null ? Optional.empty() : run.variables.logDirsOf(step.broker());
     if (logDirs.isPresent()) {

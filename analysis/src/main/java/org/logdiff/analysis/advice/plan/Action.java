@@ -194,6 +194,12 @@ public final class Action {
     return awaited;
   }
 
+  /** Whether it is the save for a start that the operator makes if the cluster is down. */
+  public boolean isForUnplannedStart() {
+    return type == Note.KEEP_UNCOMMITTED_TAIL
+        && preconditions().contains(Precondition.START_SIMULATED);
+  }
+
   /** Whether it is one of a step's {@linkplain Plan.Step#precautions precautions}. */
   public boolean isPrecaution() {
     return isPrecaution;

@@ -52,9 +52,10 @@ public final class PlanReview {
     review.saveEndedRecords();
     review.saveOpenRecords();
     review.saveUnrepairedLogs();
+    review.saveLogTails();
     review.saveGroupOffsets();
     new Pauses(review.steps).addFor(review.partitions);
-    review.saveLogTails(); // after the pauses, which need running brokers too
+    review.saveBeforeUnplannedStart(); // after the pauses, which need running brokers too
     return PlannedStops.addedTo(review.steps.toList(), isrs);
   }
 
@@ -253,13 +254,7 @@ public final class PlanReview {
   private void saveLogTails() {
     List<Broker> saved = new ArrayList<>();
     boolean areAllSaved = false;
-    int firstStart =
-        steps.first(step ->
-            step.actions().stream()
-                .flatMap(action -> action.operations().stream())
-                .anyMatch(Operation::starts));
     for (int i = 0; i < steps.size(); i++) {
-      areAllSaved = areAllSaved || (i < firstStart && saveBeforeUnplannedStart(i));
       List<Action> starts =
           steps.get(i).actions().stream()
               .filter(action -> !Stake.LOG_TAILS.in(action).isEmpty())
@@ -285,19 +280,31 @@ public final class PlanReview {
   /**
    * Whoever finds the cluster down at a step starts all brokers. That start is not simulated, and
    * concerns the replicas and partitions that were not given too, so no exception applies.
-   *
-   * @return whether the step has got the save
    */
-  private boolean saveBeforeUnplannedStart(int index) {
-    List<Target> targets =
-        steps.get(index).inOrder().stream()
-            .filter(NeededStarts::takesBrokersForRunning)
-            .flatMap(action -> action.assessments().stream())
-            .filter(each -> each.mayClusterBeDown() && new LogTails(each, List.of()).areConcerned())
-            .map(each -> Target.of(each, List.of()))
-            .toList();
-    steps.addPrecaution(index, Note.KEEP_UNCOMMITTED_TAIL, null, targets);
-    return !targets.isEmpty();
+  private void saveBeforeUnplannedStart() {
+    int planned =
+        steps.first(step -> step.inOrder().stream().anyMatch(PlanReview::providesForStart));
+    for (int i = 0; i < planned; i++) {
+      List<Target> targets =
+          steps.get(i).inOrder().stream()
+              .filter(NeededStarts::takesBrokersForRunning)
+              .flatMap(action -> action.assessments().stream())
+              .filter(
+                  each -> each.mayClusterBeDown() && new LogTails(each, List.of()).areConcerned())
+              .map(each -> Target.of(each, List.of()).alsoRequiring(Precondition.START_SIMULATED))
+              .toList();
+      if (!targets.isEmpty()) {
+        // A backup and a question about keys can read from the cluster too.
+        int index = Math.min(i, steps.first(step -> step.phase().compareTo(Phase.PRESERVE) >= 0));
+        steps.addPrecaution(index, Note.KEEP_UNCOMMITTED_TAIL, null, targets);
+        return;
+      }
+    }
+  }
+
+  private static boolean providesForStart(Action action) {
+    return (action.type() == Note.KEEP_UNCOMMITTED_TAIL && action.isPrecaution())
+        || action.operations().stream().anyMatch(Operation::starts);
   }
 
   private List<LogTails> tailsAtStake(Action start, List<Broker> started, Set<String> copied) {

@@ -93,7 +93,7 @@ enum Stake {
   private static boolean impliesStart(Target target) {
     Assessment partition = target.assessment();
     return target.preconditions().contains(Precondition.ALL_REPLICAS_IN_ISR)
-        && (!partition.replicas().stream().allMatch(partition::isRunning)
+        && (partition.replicas().stream().anyMatch(partition::isAboutToStart)
             || new LogTails(partition, List.of()).divergences().findAny().isPresent());
   }
 

@@ -64,14 +64,16 @@ class PlanReviewTest {
     PlanOutline.Line first = PlanOutline.of(plan.steps()).get(0);
     assertTrue(
         first.title().startsWith("Save the open records")
-            || first.caution().startsWith("First save the open records, and pause compaction."),
+            || first
+                .caution()
+                .startsWith("First save the open records and log tails, and pause compaction."),
         first.title() + ". " + first.caution());
   }
 
   @Test
   void aMarkerByHandPausesCompactionAndLeavesAnEarlierPauseAlone() {
     assertEquals(
-        "save-open-records pause-compaction release-consumers resume-compaction",
+        "save-open-records keep-uncommitted-tail pause-compaction release-consumers resume-compaction",
         ids(planOf(Note.RELEASE_CONSUMERS, open())));
     assertEquals(
         "save-open-records release-consumers",
@@ -135,7 +137,7 @@ class PlanReviewTest {
     StatedPartition wrong = new StatedPartition(finding(FindingKind.LOST_COMMIT_MARKER, "k2"));
 
     assertEquals(
-        "save-copies rebuild-by-reassignment",
+        "keep-uncommitted-tail save-copies rebuild-by-reassignment",
         ids(planOf(ClusterAction.REBUILD_BY_REASSIGNMENT, wrong)));
     assertEquals(
         "check-group-offsets commit-offsets-again", ids(planOf(Note.COMMIT_OFFSETS_AGAIN, wrong)));
@@ -147,7 +149,7 @@ class PlanReviewTest {
         new StatedPartition(finding(FindingKind.DAMAGED_BATCH, "k2")).ledBy(1, 1, 2, 3);
 
     assertEquals(
-        "pause-compaction save-copies rebuild-by-reassignment compare resume-compaction check-disk",
+        "keep-uncommitted-tail pause-compaction save-copies rebuild-by-reassignment compare resume-compaction check-disk",
         ids(Planner.resultOf(damaged.assess().facts()).plan()));
   }
 

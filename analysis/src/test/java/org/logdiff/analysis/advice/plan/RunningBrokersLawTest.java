@@ -80,7 +80,9 @@ class RunningBrokersLawTest {
             .ledBy(1, 1, 2)
             .copied(1, Reason.FETCHED)
             .copied(3, oneOf(NOT_KNOWN_TO_RUN, random));
-    assertEquals(typesIn(withFault(kind, 3).ledBy(1, 1, 2)), typesIn(known));
+    // Only a leader that is known to run spares the plan the save for a cluster that is down.
+    assertEquals(
+        typesIn(withFault(kind, 3).ledBy(1, 1, 2).copied(1, Reason.FETCHED)), typesIn(known));
     assertTrue(known.assess().isStopped(known.assess().replicas().get(2)));
   }
 

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.ClusterAction;
-import org.logdiff.analysis.advice.plan.Operation;
 import org.logdiff.analysis.advice.plan.Phase;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Precondition;
@@ -74,6 +73,9 @@ final class PlanSteps {
   private void collect() {
     boolean isPauseDue = !paused().isEmpty();
     for (Action action : plan.actions()) {
+      if (action.isForUnplannedStart()) {
+        continue; // the program stops before its first step if no broker answers
+      }
       number = numbers.get(action);
       if (isPauseDue && isDuringPause(action)) {
         isPauseDue = false;
@@ -103,28 +105,10 @@ final class PlanSteps {
       note(action);
     }
     if (action.type() != ClusterAction.PAUSE_COMPACTION || runnable.isEmpty()) {
-      Call call = runnable.orElseGet(() -> calls.otherwise(action));
       add(
           PlanWords.of(action).title() + bytes(action),
-          call.task == Task.SAVE_TAILS ? call.of(neededAfter(action)) : call);
+          runnable.orElseGet(() -> calls.otherwise(action)));
     }
-  }
-
-  /**
-   * The partitions of a step, if its save of the log tails is only for the brokers that the
-   * operator would start for that step. Empty if the plan itself starts a broker.
-   */
-  private List<Assessment> neededAfter(Action save) {
-    if (plan.actions().stream()
-        .flatMap(action -> action.operations().stream())
-        .anyMatch(Operation::starts)) {
-      return List.of();
-    }
-    return plan.steps().get(numbers.get(save) - 1).actions().stream()
-        .flatMap(action -> Scripted.targetsOfTopics(action).stream())
-        .map(Target::assessment)
-        .distinct()
-        .toList();
   }
 
   /**

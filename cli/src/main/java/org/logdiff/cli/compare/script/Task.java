@@ -37,10 +37,7 @@ public enum Task {
   /** It has no partitions if some replicas cannot be fetched. */
   SAVE_COPIES,
   SAVE_TRANSACTIONS,
-  /**
-   * It has no broker if several brokers can truncate. If it has partitions, the save is needed only
-   * while one of their replicas is out of the ISR.
-   */
+  /** It has no broker if several brokers can truncate. */
   SAVE_TAILS,
   SAVE_VALUES,
   SAVE_DISPUTED_VALUES,

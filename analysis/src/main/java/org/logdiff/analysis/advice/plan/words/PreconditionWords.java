@@ -78,8 +78,9 @@ final class PreconditionWords {
           broker + " no longer has " + subject.one("the directory", "any of the directories");
       case BROKER_STOPPED -> broker + " is stopped";
       case START_SIMULATED ->
-          "logdiff start, on all log dirs of "
-              + broker
+          (subject.action().isForUnplannedStart()
+                  ? "a broker runs, or that logdiff start, on all log dirs of all brokers"
+                  : "logdiff start, on all log dirs of " + broker)
               + ", reports nothing that this plan does not deal with";
       case NOT_IN_ISR_OR_ELR -> broker + " has left both the ISR and the ELR";
       case WRITERS_STOPPED -> "the applications that write these keys are stopped";

@@ -201,6 +201,9 @@ public record SaveWords(Subject subject) {
                 export(Command.of("logdiff export", HostCommands.LOG_DIRS), "tails"));
     return puttingTailsBack(isOfOne ? advice : advice.on(Nodes.REPLICAS))
         .sayIf(
+            subject.action().isForUnplannedStart(),
+            "If the cluster is down, that save may be too short, because a leader that has lost its last writes makes the others truncate further. Copy the log dirs whole, or first follow the plan of logdiff start on all of them.")
+        .sayIf(
             !subject.action().isPrecaution(),
             "These records were never committed, and are no reason to keep the broker stopped. Unless all its partitions were compared, check its start with logdiff start, with the other nodes' log dirs after --beside.")
         .build();

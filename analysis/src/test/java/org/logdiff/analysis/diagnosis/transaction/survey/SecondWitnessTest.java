@@ -165,6 +165,7 @@ class SecondWitnessTest {
             .filter(each ->
                 !Set.of(
                         Note.HOLD_PRODUCER,
+                        Note.KEEP_UNCOMMITTED_TAIL,
                         ClusterAction.PAUSE_COMPACTION,
                         ClusterAction.RESUME_COMPACTION)
                     .contains(each))
