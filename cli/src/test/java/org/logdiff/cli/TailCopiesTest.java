@@ -53,6 +53,17 @@ class TailCopiesTest {
     }
   }
 
+  /** A crash leaves the indexes of the active segment at their preallocated size. */
+  @Test
+  void theCopiesLeaveNoIndexToRepair() throws Exception {
+    cluster.offline(0, 3, 2).offline(1, 1, 2);
+    Path timeIndex = cluster.broker(1).resolve(LAST_OF_FOO_1.replace(".log", ".timeindex"));
+    Files.write(timeIndex, new byte[1200], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+
+    copyTails(start(1));
+    assertFalse(start(1).findValuesAsText("type").contains("rebuild-indexes"));
+  }
+
   @Test
   void theComparisonOfOnePartitionCopiesTheTailsOfTheOthersToo() throws Exception {
     cluster.offline(0, 3, 2).offline(1, 1, 2);

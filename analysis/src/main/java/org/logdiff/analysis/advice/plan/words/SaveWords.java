@@ -202,7 +202,7 @@ public record SaveWords(Subject subject) {
     return puttingTailsBack(isOfOne ? advice : advice.on(Nodes.REPLICAS))
         .sayIf(
             subject.action().isForUnplannedStart(),
-            "If the cluster is down, that save may be too short, because a leader that has lost its last writes makes the others truncate further. Copy the log dirs whole, or first follow the plan of logdiff start on all of them.")
+            "If the cluster is down, that save may be too short, because a leader that has lost its last writes makes the others truncate further. Copy the log dirs whole, or first follow the plan of logdiff start --brokers-were down on all of them.")
         .sayIf(
             !subject.action().isPrecaution(),
             "These records were never committed, and are no reason to keep the broker stopped. Unless all its partitions were compared, check its start with logdiff start, with the other nodes' log dirs after --beside.")
@@ -212,7 +212,7 @@ public record SaveWords(Subject subject) {
   static AdviceBuilder puttingTailsBack(AdviceBuilder advice) {
     return advice
         .toUndo(
-            "If records are missing after the start, produce them again; those still in the log are skipped. SAVED is the partition's directory among the saved tails. Do this with the save of each broker, because a short replica's save lacks them too."
+            "If records are missing after the start, produce them again; those still in the log are skipped. SAVED is the partition's directory among the saved tails, or in a whole copy. Do this with the save of each broker, because a short replica's save lacks them too."
                 + NO_OTHER_WRITERS,
             Command.of(
                 "logdiff export \"${SAVED:?}\"",

@@ -89,7 +89,7 @@ record TailCopyWords(Subject subject) {
             append(tails).changing(true))
         .on(Nodes.of(recipient))
         .say(
-            "After this step, repeat your logdiff command on the changed files, even if a command has failed. It checks the new segments, and plans the starts and the other repairs.")
+            "After this step, repeat your logdiff command on the changed files, even if a command has failed. Add --brokers-were down if no broker runs. That run checks the new segments, and plans the starts and the other repairs.")
         .build();
   }
 
@@ -136,9 +136,10 @@ record TailCopyWords(Subject subject) {
   }
 
   /**
-   * The old active segment loses its index, because after a crash its indexes are unusable, and log
-   * recovery may now begin in a later segment. The leader epochs are written first, because a
-   * broker drops those beyond its log end. So an interrupted command leaves a valid, shorter log.
+   * The old active segment loses its offset and time indexes, because after a crash they are
+   * unusable, and log recovery may now begin in a later segment. The leader epochs are written
+   * first, because a broker drops those beyond its log end. So an interrupted command leaves a
+   * valid, shorter log.
    */
   private Command append(Map<String, MissingTail> tails) {
     return forEach(
@@ -169,7 +170,7 @@ record TailCopyWords(Subject subject) {
         "\"$(echo \"$entries\" | wc -l)\" \"$entries\"",
         ">\"$epochs.tmp\" &&",
         "mv \"$epochs.tmp\" \"$epochs\" &&",
-        "rm -f \"$segment.index\" &&",
+        "rm -f \"$segment.index\" \"$segment.timeindex\" &&",
         "truncate -s \"$bytes\" \"$1\" &&",
         "(for log in \"$saved\"/*.log; do",
         "rm -f \"./$p/$(basename \"$log\" .log).index\" &&",
