@@ -135,6 +135,7 @@ class MetadataOnlyTest {
         "paused in time",
         "Check that all replicas are in the ISR",
         "--add-config min.compaction.lag.ms=59999");
+    assertTrue(run.json().at("/resumeCommands/0").asText().contains("min.compaction.lag.ms=59999"));
     assertFalse(run.metrics().contains("logdiff_risk_seconds_left{"));
 
     cluster.brokers.startAll();

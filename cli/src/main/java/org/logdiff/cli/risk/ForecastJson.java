@@ -4,6 +4,7 @@ import java.util.List;
 import org.logdiff.analysis.advice.plan.ClusterAction;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Result;
+import org.logdiff.analysis.advice.plan.words.Advice;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.analysis.evidence.fetched.ObservedAbsence;
@@ -124,12 +125,16 @@ record ForecastJson(
         PlanJson.of(result.plan()));
   }
 
-  /** Those of the last instruction, which makes the change. */
+  /** Those of the last instruction that has any, which makes the change. */
   private static List<String> commands(Plan plan, ClusterAction type) {
     return plan.actions().stream()
         .filter(action -> action.type() == type)
-        .map(action -> PlanWords.of(action).instructions())
-        .flatMap(all -> all.get(all.size() - 1).commands().stream())
+        .flatMap(action ->
+            PlanWords.of(action).instructions().reversed().stream()
+                .map(Advice.Instruction::commands)
+                .filter(commands -> !commands.isEmpty())
+                .limit(1))
+        .flatMap(List::stream)
         .map(Command::text)
         .toList();
   }
