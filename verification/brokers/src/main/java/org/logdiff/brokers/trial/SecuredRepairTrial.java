@@ -253,7 +253,14 @@ public final class SecuredRepairTrial {
     pass("a comparison finds the pause in force, and prints the command with the earlier lags");
 
     Hold hold = new Hold(work, "taken-out1");
-    hold.await(tools.start(hold.variable() + "bash second.sh --execute --throttle 256K"));
+    Running script = tools.start(hold.variable() + "bash second.sh --execute --throttle 256K");
+    // Broker 2 has missed a marker there, so export cannot tell which values were committed.
+    script.until("could not export all values of ledger-0");
+    script.until(QUESTION);
+    tools.run(
+        "\"$LOGDIFF\" export kafka2 -p ledger-0 --isolation read_uncommitted --out ledger-0.jsonl");
+    script.type("yes");
+    hold.await(script);
     hold.kill();
     stage.awaitIsr(ACCOUNTS, 1, 3);
     expect(List.of(1, 3), stage.control().replicas(ACCOUNTS), "the replicas at the kill");
