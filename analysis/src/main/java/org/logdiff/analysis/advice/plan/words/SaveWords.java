@@ -212,7 +212,7 @@ public record SaveWords(Subject subject) {
   static AdviceBuilder puttingTailsBack(AdviceBuilder advice) {
     return advice
         .toUndo(
-            "If records are missing after the start, produce them again; those still in the log are skipped. SAVED is the partition's directory among the saved tails, or in a whole copy. Do this with the save of each broker, because a short replica's save lacks them too."
+            "If records are missing after the start, produce them again; those still in the log are skipped. SAVED is the partition's directory among the saved tails. Do this with the save of each broker, because a short replica's save lacks them too. A whole copy serves too, but not that of a wrong replica, which can bring back deleted keys and aborted records."
                 + NO_OTHER_WRITERS,
             Command.of(
                 "logdiff export \"${SAVED:?}\"",
