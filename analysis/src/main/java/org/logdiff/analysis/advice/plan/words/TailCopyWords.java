@@ -89,7 +89,7 @@ record TailCopyWords(Subject subject) {
             append(tails).changing(true))
         .on(Nodes.of(recipient))
         .say(
-            "After this step, repeat your logdiff command on the changed files, even if a command has failed. Add --brokers-were down if no broker runs. That run checks the new segments, and plans the starts and the other repairs.")
+            "After this step, repeat your logdiff command on the changed files, even if a command has failed. If no broker runs, repeat it with --brokers-were down. That run checks the new segments, and plans the starts and the other repairs.")
         .build();
   }
 
