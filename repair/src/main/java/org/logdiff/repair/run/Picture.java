@@ -180,7 +180,7 @@ public final class Picture {
       checkNotReassigned(partition);
       for (int broker : Lists.except(of(partition).replicas(), of(partition).isr())) {
         throw new Stop(
-            "broker %s is not in the ISR of %s. Run this again when it is."
+            "broker %s is not in the ISR of %s. Run this again when it is. If it is down, check it with logdiff start before you start it."
                 .formatted(broker, partition));
       }
     }

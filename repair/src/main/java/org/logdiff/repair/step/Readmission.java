@@ -113,7 +113,7 @@ record Readmission(
     }
     if (!sourceless.isEmpty()) {
       throw new Stop(
-          "no correct replica of %s is in the ISR, so broker %s would copy a log that may be wrong. Start the broker that is down, and run this again. Until then, only a lower min.insync.replicas lets the remaining replicas accept writes."
+          "no correct replica of %s is in the ISR, so broker %s would copy a log that may be wrong. Check the broker that is down with logdiff start, start it, and run this again. Until then, only a lower min.insync.replicas lets the remaining replicas accept writes."
               .formatted(Lists.names(sourceless), broker));
     }
     List<Entry> copying = isRebuild ? entries : missing;
