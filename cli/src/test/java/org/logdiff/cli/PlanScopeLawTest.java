@@ -130,6 +130,20 @@ class PlanScopeLawTest {
     assertTrue(steps.contains("start-in-order"), steps::toString);
   }
 
+  /** Whoever asks about the start of the whole ISR has no leader, whatever the metadata says. */
+  @Test
+  void thePlanOfStartStartsBrokersBeforeItNeedsThem() throws IOException {
+    inSyncWithDamageOn(2).copiedNow(1, 2, 3);
+
+    JsonNode steps =
+        JsonRun.of("start", cluster.broker(1), cluster.broker(2), cluster.broker(3))
+            .at("/plan/steps");
+    List<String> types = steps.findValuesAsText("type");
+    int rebuild = types.indexOf("rebuild-on-disk");
+    assertTrue(
+        rebuild > 0 && types.subList(0, rebuild).contains("start-when-safe"), types::toString);
+  }
+
   /** The short replica may be in another partition, or on a broker that is not given. */
   @ParameterizedTest
   @ValueSource(strings = {"123", "23", "12", "13"})

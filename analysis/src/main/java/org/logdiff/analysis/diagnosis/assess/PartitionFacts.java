@@ -222,11 +222,15 @@ public record PartitionFacts(
   }
 
   public PartitionFacts with(ElectionForecast forecast) {
+    return with(placement.with(Optional.of(forecast)));
+  }
+
+  private PartitionFacts with(Placement other) {
     return new PartitionFacts(
         partition,
         topicId,
         replicas,
-        placement.with(Optional.of(forecast)),
+        other,
         findings,
         knownFindings,
         verdict,
@@ -255,7 +259,8 @@ public record PartitionFacts(
   }
 
   public PartitionFacts withAboutToStart(List<Broker> brokers) {
-    return with(new OfCommand(command.needed(), List.copyOf(brokers), command.open()));
+    return with(placement.beforeStartOf(brokers))
+        .with(new OfCommand(command.needed(), List.copyOf(brokers), command.open()));
   }
 
   public PartitionFacts withOpen(List<OpenTransaction> transactions) {

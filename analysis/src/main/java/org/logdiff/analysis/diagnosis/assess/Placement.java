@@ -147,12 +147,21 @@ public record Placement(
         examined.stream().anyMatch(each -> each.copy().reason() == BrokerCopy.Reason.STATED_DOWN)
             && examined.stream().allMatch(each -> each.copy().presence() == Presence.DOWN)
             && placement.brokers.keySet().containsAll(isr);
-    return haveAllCrashed
-        ? placement.changed(copy -> {
-          copy.leader = -1;
-          copy.areAllStopped = true;
-        })
-        : placement;
+    return haveAllCrashed ? placement.withoutLeader().withAllStopped(true) : placement;
+  }
+
+  /** No leader is left if the whole ISR awaits a start, whatever the metadata log still says. */
+  public Placement beforeStartOf(List<Broker> started) {
+    List<Integer> down =
+        started.stream()
+            .filter(each -> presenceOf(each).compareTo(Presence.UNKNOWN) >= 0)
+            .map(Broker::nodeId)
+            .toList();
+    return isr.size() > 1 && down.containsAll(isr) ? withoutLeader() : this;
+  }
+
+  private Placement withoutLeader() {
+    return changed(copy -> copy.leader = -1);
   }
 
   /** With the settings that a pause of compaction depends on. */
