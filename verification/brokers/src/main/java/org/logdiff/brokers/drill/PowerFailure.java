@@ -7,10 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.brokers.server.Server;
 
-/** Both brokers die at once, and broker 1 loses acknowledged batches that it has not flushed. */
+/** Both brokers go down, and broker 1 loses acknowledged batches that it has not flushed. */
 final class PowerFailure implements Mishap {
   private final boolean hitsBoth;
 
@@ -31,13 +32,31 @@ final class PowerFailure implements Mishap {
     if (hitsBoth) {
       write(scene, PROFILES, cluster.broker);
     }
-    for (Server broker : cluster.brokers) {
-      cluster.crash(broker);
+    if (hitsBoth) {
+      cluster.crash(peer);
+    } else {
+      // After two crashes, the order in which the controller fences the brokers would decide
+      // whether the short replica is the one that can be elected.
+      cluster.stop(List.of(peer));
     }
+    cluster.crash(cluster.broker);
     loseLastBatch(cluster.broker, INVOICES);
     if (hitsBoth) {
       loseLastBatch(peer, PROFILES);
     }
+  }
+
+  /** The controller elects nobody else until it has fenced the crashed leader. */
+  @Override
+  public void respond(Scene scene, Operator operator) throws Exception {
+    if (hitsBoth) {
+      return;
+    }
+    Cluster cluster = scene.cluster;
+    operator.mayIStart(cluster.peers().get(0));
+    cluster.await(
+        "broker 1 is fenced", () -> cluster.admin().describeCluster().nodes().get().size() == 1);
+    operator.forgetAnswers();
   }
 
   private static void write(Scene scene, TopicPartition partition, Server witness)
