@@ -59,9 +59,12 @@ class TailCopiesTest {
     cluster.offline(0, 3, 2).offline(1, 1, 2);
     Path timeIndex = cluster.broker(1).resolve(LAST_OF_FOO_1.replace(".log", ".timeindex"));
     Files.write(timeIndex, new byte[1200], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    Path transactionIndex = cluster.broker(1).resolve(LAST_OF_FOO_1.replace(".log", ".txnindex"));
+    Files.createFile(transactionIndex);
 
     copyTails(start(1));
     assertFalse(start(1).findValuesAsText("type").contains("rebuild-indexes"));
+    assertFalse(Files.exists(transactionIndex), "its entries can be for batches that have moved");
   }
 
   @Test

@@ -61,6 +61,9 @@ record ElectionWords(Subject subject) {
     }
     return advice
         .say("Check that the election has given " + covered(election) + " a leader.", describe)
+        .ifFails(
+            !election.byHand().isEmpty(),
+            "If a partition still has no leader, repeat the election. A controller that has just started takes some seconds to fence a crashed leader.")
         .sayIf(
             !postponed.isEmpty(),
             "Other brokers have the records of "

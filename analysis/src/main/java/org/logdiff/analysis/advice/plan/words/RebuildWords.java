@@ -136,7 +136,7 @@ record RebuildWords(Subject subject) {
                 !started.isEmpty(),
                 "Check "
                     + Subject.together(started)
-                    + " with logdiff start, and copy the replicas unless you have whole copies. Then start "
+                    + " with logdiff start, with the other nodes after --beside, and copy the replicas unless you have whole copies. Then start "
                     + (started.size() == 1 ? "that broker" : "those brokers")
                     + ", after any separate controllers or ZooKeeper."
                     + (left.isEmpty() ? "" : " Leave " + Subject.together(left) + " stopped."))
@@ -145,6 +145,9 @@ record RebuildWords(Subject subject) {
                 started.isEmpty() && !left.isEmpty(),
                 "Leave " + Subject.together(left) + " stopped.")
             .ifFails(!started.isEmpty(), OTHER_FAULT_OF_START)
+            .ifFails(
+                !left.isEmpty(),
+                "If a partition has no leader, only a stopped broker can be elected. That can follow a crash. Run logdiff start on the stopped brokers, with the other nodes after --beside, and follow its plan instead.")
             .ifFails(
                 !left.isEmpty(),
                 "If the controllers have no majority, start "
@@ -167,7 +170,7 @@ record RebuildWords(Subject subject) {
                     + ". If such a replica is elected, compare again with its log dir before you rebuild.")
             .sayIf(
                 !elected.isEmpty(),
-                "Check that "
+                "Check that each partition has a leader, and that "
                     + (hasSameWrong && wrong.size() == 1
                         ? wrong.get(0) + " does not lead "
                         : "no wrong replica leads ")

@@ -136,10 +136,9 @@ record TailCopyWords(Subject subject) {
   }
 
   /**
-   * The old active segment loses its offset and time indexes, because after a crash they are
-   * unusable, and log recovery may now begin in a later segment. The leader epochs are written
-   * first, because a broker drops those beyond its log end. So an interrupted command leaves a
-   * valid, shorter log.
+   * The old active segment loses its indexes, because after a crash they are unusable, and log
+   * recovery may now begin in a later segment. The leader epochs are written first, because a
+   * broker drops those beyond its log end. So an interrupted command leaves a valid, shorter log.
    */
   private Command append(Map<String, MissingTail> tails) {
     return forEach(
@@ -170,7 +169,7 @@ record TailCopyWords(Subject subject) {
         "\"$(echo \"$entries\" | wc -l)\" \"$entries\"",
         ">\"$epochs.tmp\" &&",
         "mv \"$epochs.tmp\" \"$epochs\" &&",
-        "rm -f \"$segment.index\" \"$segment.timeindex\" &&",
+        "rm -f \"$segment.index\" \"$segment.timeindex\" \"$segment.txnindex\" &&",
         "truncate -s \"$bytes\" \"$1\" &&",
         "(for log in \"$saved\"/*.log; do",
         "rm -f \"./$p/$(basename \"$log\" .log).index\" &&",
