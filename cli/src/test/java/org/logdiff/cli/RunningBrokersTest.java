@@ -17,6 +17,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,23 @@ class RunningBrokersTest {
     assertFalse(asked.text().contains(LOST) || asked.text().contains("certain"), asked.text());
     onAll(command, "--brokers-were", "running").assertIs(0);
     onAll(command, "--brokers-were", "down").assertIs(3);
+  }
+
+  @Test
+  void aPartitionWithoutALeaderDoesNotProveThatAllBrokersAreStopped() throws IOException {
+    List<Path> brokers =
+        Samples.named("lost-tombstone").copyTo(folder.resolve("offline")).brokers();
+    Path copy = brokers.getFirst().getParent();
+    run("compare", copy, "-p", "foo-0").assertIs(1, "All brokers are stopped.");
+
+    Files.delete(brokers.get(2).resolve(".kafka_cleanshutdown"));
+    for (Path broker : brokers) {
+      EditedCluster.append(
+          broker.resolve("__cluster_metadata-0/00000000000000000000.log"),
+          new BrokerRegistrationChangeRecord().setBrokerId(3).setFenced((byte) -1));
+    }
+    String text = run("compare", copy, "-p", "foo-0", "--verbose").text();
+    assertTrue(text.contains("no leader") && !text.contains("All brokers are stopped"), text);
   }
 
   @Test

@@ -23,6 +23,7 @@ import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
+import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.evidence.words.Words;
@@ -749,8 +750,19 @@ final class MissedRecords implements CauseParagraph {
     String asOf = leadersAsOfMs().map(ms -> " (as of " + Times.readable(ms) + ")").orElse("");
     if (assessments.stream()
         .allMatch(each -> each.placement().isKnown() && each.placement().leader() < 0)) {
+      boolean areAllDown =
+          assessments.stream()
+              .allMatch(each ->
+                  each.replicas().stream()
+                      .allMatch(replica ->
+                          each.placement().presenceOf(replica.broker())
+                              == BrokerCopy.Presence.DOWN));
       return Optional.of(
-          "All brokers are stopped."
+          (areAllDown
+                  ? "All brokers are stopped."
+                  : partitions.size() == 1
+                      ? "The partition has no leader."
+                      : "These partitions have no leader.")
               + (preferred == 0
                   ? ""
                   : " "
