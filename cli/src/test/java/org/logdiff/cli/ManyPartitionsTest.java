@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
@@ -27,7 +29,8 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.generate.GenerateReplicas;
 
-/** An outage that has hit each partition of a broker. */
+/** An outage that has hit each partition of a broker. The pasted commands share one folder. */
+@Execution(ExecutionMode.SAME_THREAD)
 class ManyPartitionsTest {
   private static final int PARTITIONS = 22;
   private static final Set<String> NAMES =
