@@ -119,6 +119,14 @@ final class PlanFollower {
       // Producing takes a running broker, so the operator goes by "May I start this broker?".
       operator.startStoppedBrokers();
     }
+    if (step.isForUnplannedStart() && cluster.running().isEmpty()) {
+      // The plan takes the other brokers for running, and leaves their start to logdiff start.
+      for (Server peer : cluster.peers()) {
+        if (!operator.keptStopped.contains(peer)) {
+          operator.mayIStart(peer);
+        }
+      }
+    }
     if (List.of("raise-retention", "turn-retention-off").contains(step.type())
         && cluster.running().isEmpty()
         && !scene.isExpiryIntended) {

@@ -36,6 +36,12 @@ record Step(JsonNode json) {
     return json.has("targets");
   }
 
+  /** Whether it is the save for a cluster that is down, although the plan starts no broker. */
+  boolean isForUnplannedStart() {
+    return type().equals("keep-uncommitted-tail")
+        && json.path("preconditions").findValuesAsText("type").contains("start-simulated");
+  }
+
   /** For the transcript. */
   String title() {
     return json.path("title").asText();
