@@ -622,8 +622,9 @@ final class Operator {
     List<ModelTransaction> all = cluster.aftermath().transactions();
     for (long first : target.startOffsets()) {
       for (ModelTransaction oldest : all) {
-        if (oldest.firstOffset() <= first
-            && first <= oldest.lastDataOffset()
+        // Another producer's transaction can have batches on both sides of that offset.
+        if (oldest.batches().stream()
+                .anyMatch(batch -> batch.baseOffset() <= first && first <= batch.lastOffset())
             && oldest.outcome().filter(Outcome.COMMIT::equals).isEmpty()) {
           harms.add("a transaction was committed that is aborted or running");
         }
