@@ -804,6 +804,7 @@ final class KafkaWire implements Brokers {
     FetchRequestData request =
         fetchRequest(partition.name(), topicId(partition), offset)
             .setIsolationLevel((byte) (isReadCommitted ? 1 : 0));
+    request.setMaxBytes(Math.max(FETCH_BYTES, maxBytes));
     request.topics().get(0).partitions().get(0).setPartitionMaxBytes(maxBytes);
     FetchResponseData.PartitionData answer =
         fetch(broker(node), request, FETCH_FROM_FOLLOWER, latestFetch(partition));

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.logdiff.analysis.evidence.config.FetchFit;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
@@ -45,8 +46,9 @@ import org.logdiff.repair.writer.Leaders;
 import org.logdiff.repair.writer.ModelLeaders;
 
 /**
- * Brokers 1, 2 and 3, with kubectl and a clock that only sleeping moves. The writer is the real
- * one, on logs in memory. The drills hold the same requests against real brokers.
+ * Brokers 1, 2 and 3, or more if a test adds them, with kubectl and a clock that only sleeping
+ * moves. The writer is the real one, on logs in memory. The drills hold the same requests against
+ * real brokers.
  */
 final class ModelCluster implements Outside, Cluster {
   static final String ID = "O3IgtqWmTB2ivtQPBCpRkw";
@@ -55,7 +57,18 @@ final class ModelCluster implements Outside, Cluster {
   static final int REFUSED = 9;
 
   final Map<String, Topic> topics = new TreeMap<>();
+
+  /** Those of broker 2. */
   final Map<String, String> brokerSettings = new TreeMap<>();
+
+  /** The brokers, each with its rack. */
+  final Map<Integer, String> racks = new TreeMap<>(Map.of(1, "", 2, "", 3, ""));
+
+  final Set<Integer> cordoned = new HashSet<>();
+  final Map<Integer, Long> usableBytes = new HashMap<>();
+
+  /** How long a new replica needs to reach the ISR. Meanwhile its reassignment is under way. */
+  long copyMs;
 
   /** A test takes these brokers out of the ISRs itself. */
   final Set<Integer> stopped = new HashSet<>();
@@ -105,6 +118,8 @@ final class ModelCluster implements Outside, Cluster {
   /** If there is one, it draws which descriptions come from a broker that lacks the last change. */
   Random lag;
 
+  private final Map<Integer, Map<String, String>> ownSettings =
+      new TreeMap<>(Map.of(2, brokerSettings));
   private Map<String, TopicState> beforeChange = Map.of();
   private long changedAtMs = Long.MIN_VALUE;
   private long nowMs;
@@ -123,6 +138,20 @@ final class ModelCluster implements Outside, Cluster {
     int leader = 2;
     int partitions = 1;
     String id;
+    long bytes = 1024;
+    long largestSegmentBytes = 1024;
+    List<Integer> elr = List.of();
+    List<Integer> adding = List.of();
+    List<Integer> removing = List.of();
+
+    /** The fewest replicas that any reassignment has left, without those that were being added. */
+    int fewestReplicas = Integer.MAX_VALUE;
+
+    private long copiedAtMs;
+
+    boolean isBeingReassigned() {
+      return !adding.isEmpty() || !removing.isEmpty();
+    }
 
     Topic(String name) {
       id = "id-of-" + name;
@@ -164,7 +193,7 @@ final class ModelCluster implements Outside, Cluster {
             .map(each -> List.of(each.leader, each.replicas, each.isr, each.settings))
             .toList()
         + " "
-        + brokerSettings
+        + Lists.those(ownSettings.entrySet(), each -> !each.getValue().isEmpty())
         + annotation;
   }
 
@@ -189,8 +218,9 @@ final class ModelCluster implements Outside, Cluster {
   void start(int broker) {
     stopped.remove(broker);
     topics.values().stream()
-        .filter(topic -> topic.replicas.contains(broker))
+        .filter(topic -> topic.replicas.contains(broker) && !topic.adding.contains(broker))
         .forEach(topic -> topic.isr.add(broker));
+    topics.values().forEach(this::catchUp);
   }
 
   /** Notes a call, and returns what a test has put in place of its answer. */
@@ -273,7 +303,11 @@ final class ModelCluster implements Outside, Cluster {
               new TopicPartition(name, i),
               shown.apply(
                   new PartitionState(
-                      topic.leader, topic.replicas, List.copyOf(topic.isr), List.of(), false)));
+                      topic.leader,
+                      topic.replicas,
+                      List.copyOf(topic.isr),
+                      topic.elr,
+                      topic.isBeingReassigned())));
         }
         Map<String, String> settings = Map.copyOf(topic.settings);
         states.put(name, new TopicState(topic.id, partitions, settings, settings, allowedOn(name)));
@@ -283,9 +317,43 @@ final class ModelCluster implements Outside, Cluster {
   }
 
   @Override
+  public boolean isDeleted(String topic) {
+    request("exists " + topic);
+    return !topics.containsKey(topic) && allowedOn(topic).contains(AclOperation.DESCRIBE);
+  }
+
+  @Override
+  public Map<Integer, String> racks() {
+    request("brokers");
+    Map<Integer, String> running = new TreeMap<>(racks);
+    running.keySet().removeAll(stopped);
+    return running;
+  }
+
+  @Override
+  public long fetchMaxBytes(int broker) {
+    return FetchFit.DEFAULT_FETCH_MAX_BYTES;
+  }
+
+  @Override
+  public boolean hasUnfitFetch(int broker, TopicPartition partition, FetchFit fit) {
+    request("fetch " + partition);
+    return fit.failsOn(existing(partition.topic()).largestSegmentBytes);
+  }
+
+  private Topic existing(String name) {
+    return Optional.ofNullable(topics.get(name))
+        .orElseThrow(() -> new ClusterFailure("there is no topic " + name + ".", false));
+  }
+
+  Map<String, String> ownSettings(int broker) {
+    return ownSettings.computeIfAbsent(broker, _ -> new TreeMap<>());
+  }
+
+  @Override
   public Map<String, String> settingsOfBroker(int broker) {
     request("settings " + broker);
-    return new HashMap<>(brokerSettings);
+    return new HashMap<>(ownSettings(broker));
   }
 
   @Override
@@ -294,8 +362,8 @@ final class ModelCluster implements Outside, Cluster {
     request("configure " + resource.name());
     Map<String, String> settings =
         resource.type() == ConfigResource.Type.TOPIC
-            ? topics.get(resource.name()).settings
-            : brokerSettings;
+            ? existing(resource.name()).settings
+            : ownSettings(Integer.parseInt(resource.name()));
     change(
         "configure " + resource.name(),
         () -> {
@@ -309,6 +377,10 @@ final class ModelCluster implements Outside, Cluster {
     String call =
         lists.values().stream().map(Lists::ids).collect(Collectors.joining(" ", "reassign ", ""));
     request(call);
+    lists.keySet().forEach(partition -> existing(partition.topic()));
+    if (lists.values().stream().flatMap(List::stream).anyMatch(cordoned::contains)) {
+      throw new ClusterFailure("all its log directories are cordoned. Run this again.", false);
+    }
     change(
         call,
         () -> {
@@ -317,21 +389,48 @@ final class ModelCluster implements Outside, Cluster {
         });
   }
 
+  /** As ReplicationControlManager.changePartitionReassignment does. */
   private void assign(Topic topic, List<Integer> replicas) {
-    for (int added : Lists.except(replicas, topic.replicas)) {
-      topic.copiedLeaders.add(topic.leader);
-      if (!stopped.contains(added)) {
-        topic.isr.add(added);
-      }
+    topic.adding = Lists.except(replicas, topic.replicas);
+    topic.removing = Lists.except(topic.replicas, replicas);
+    topic.replicas = Stream.concat(replicas.stream(), topic.removing.stream()).toList();
+    topic.adding.forEach(_ -> topic.copiedLeaders.add(topic.leader));
+    topic.copiedAtMs = nowMs + copyMs;
+    catchUp(topic);
+  }
+
+  /** Kafka takes replicas away once the new ones are in the ISR. */
+  private void catchUp(Topic topic) {
+    if (nowMs >= topic.copiedAtMs) {
+      topic.isr.addAll(Lists.except(topic.adding, stopped));
     }
-    topic.isr.retainAll(replicas);
-    topic.replicas = replicas;
+    if (topic.isBeingReassigned() && topic.isr.containsAll(topic.adding)) {
+      settle(topic, topic.removing);
+    }
+  }
+
+  private void settle(Topic topic, List<Integer> dropped) {
+    topic.replicas = Lists.except(topic.replicas, dropped);
+    topic.isr.retainAll(topic.replicas);
+    topic.adding = List.of();
+    topic.removing = List.of();
+    topic.fewestReplicas = Math.min(topic.fewestReplicas, topic.replicas.size());
+    if (dropped.contains(topic.leader)) {
+      topic.leader = topic.replicas.stream().filter(topic.isr::contains).findFirst().orElseThrow();
+    }
+  }
+
+  @Override
+  public void cancelReassignments(Set<TopicPartition> partitions) {
+    request("cancel");
+    List<Topic> moving = partitions.stream().map(each -> existing(each.topic())).toList();
+    change("cancel", () -> moving.forEach(topic -> settle(topic, topic.adding)));
   }
 
   @Override
   public void electPreferredLeaders(Set<TopicPartition> partitions) {
     request("elect");
-    List<Topic> elected = partitions.stream().map(each -> topics.get(each.topic())).toList();
+    List<Topic> elected = partitions.stream().map(each -> existing(each.topic())).toList();
     if (elected.stream().anyMatch(topic -> stopped.contains(topic.replicas.getFirst()))) {
       throw new ClusterFailure("the preferred leader is not available.", false);
     }
@@ -351,10 +450,12 @@ final class ModelCluster implements Outside, Cluster {
     Map<TopicPartition, Long> sizes = new HashMap<>();
     topics.forEach((name, topic) -> {
       if (topic.replicas.contains(broker)) {
-        sizes.put(new TopicPartition(name, 0), 1024L);
+        sizes.put(new TopicPartition(name, 0), topic.bytes);
       }
     });
-    return Optional.of(shownLogDirs.apply(new LogDirs(sizes, false)));
+    OptionalLong usable = OptionalLong.of(usableBytes.getOrDefault(broker, 1L << 30));
+    return Optional.of(
+        shownLogDirs.apply(new LogDirs(sizes, false, cordoned.contains(broker), usable)));
   }
 
   @Override
@@ -448,6 +549,7 @@ final class ModelCluster implements Outside, Cluster {
   @Override
   public void sleep(long ms) {
     nowMs += ms;
+    topics.values().forEach(this::catchUp);
     whileSleeping.run();
   }
 

@@ -50,6 +50,10 @@ public final class Clients implements AutoCloseable {
     return admin;
   }
 
+  ClientSettings settings() {
+    return given;
+  }
+
   String address() {
     return given.toString();
   }

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.logdiff.analysis.evidence.config.FetchFit;
 import org.logdiff.repair.writer.Leaders;
 
 /**
@@ -26,6 +27,18 @@ public interface Cluster extends Closeable {
   /** Leaves out the topics that do not exist, or that this client may not see. */
   Map<String, TopicState> describe(Collection<String> topics);
 
+  /** Whether the cluster says that it has no such topic, which it tells only who may see it. */
+  boolean isDeleted(String topic);
+
+  /** The running brokers, each with its rack, which is empty for none. */
+  Map<Integer, String> racks();
+
+  /** A broker's replica.fetch.max.bytes, or Kafka's default if this client may not read it. */
+  long fetchMaxBytes(int broker);
+
+  /** Whether a new follower of that broker would fail. It can take a fetch of the whole log. */
+  boolean hasUnfitFetch(int broker, TopicPartition partition, FetchFit fit);
+
   /** What is set for a running broker itself. A value is null if the broker does not show it. */
   Map<String, String> settingsOfBroker(int broker);
 
@@ -34,6 +47,9 @@ public interface Cluster extends Closeable {
 
   /** Other partitions may be reassigned meanwhile. A present replica may be on a stopped broker. */
   void reassign(Map<TopicPartition, List<Integer>> replicas);
+
+  /** Removes the replicas that are being added. A finished reassignment stays as it is. */
+  void cancelReassignments(Set<TopicPartition> partitions);
 
   void electPreferredLeaders(Set<TopicPartition> partitions);
 
@@ -45,6 +61,19 @@ public interface Cluster extends Closeable {
 
   Leaders leaders();
 
-  /** An offline log dir lists nothing, whatever it holds. */
-  record LogDirs(Map<TopicPartition, Long> sizesInBytes, boolean isAnyOffline) {}
+  /**
+   * An offline log dir lists nothing, whatever it holds.
+   *
+   * @param isCordoned whether all log dirs are, so that the broker may be in no new replica list
+   * @param usableBytes of the fullest log dir that takes new replicas; unknown before Kafka 3.3
+   */
+  record LogDirs(
+      Map<TopicPartition, Long> sizesInBytes,
+      boolean isAnyOffline,
+      boolean isCordoned,
+      OptionalLong usableBytes) {
+    public LogDirs(Map<TopicPartition, Long> sizesInBytes, boolean isAnyOffline) {
+      this(sizesInBytes, isAnyOffline, false, OptionalLong.empty());
+    }
+  }
 }

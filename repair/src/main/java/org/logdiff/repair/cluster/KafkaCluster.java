@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -41,10 +42,13 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.ReassignmentInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.logdiff.analysis.evidence.config.FetchFit;
+import org.logdiff.live.FetchSizes;
 import org.logdiff.repair.writer.KafkaLeaders;
 import org.logdiff.repair.writer.Leaders;
 
@@ -160,6 +164,52 @@ public final class KafkaCluster implements Cluster {
     return states;
   }
 
+  /** KafkaApis.handleTopicMetadataRequest checks the ACL first, whether or not the topic exists. */
+  @Override
+  public boolean isDeleted(String topic) {
+    try {
+      await(admin.describeTopics(List.of(topic)).topicNameValues().get(topic));
+      return false;
+    } catch (UnknownTopicOrPartitionException e) {
+      return true;
+    } catch (AuthorizationException e) {
+      return false;
+    } catch (KafkaException e) {
+      throw failure(e, "describing topic " + topic, "Describe on topic " + topic);
+    }
+  }
+
+  @Override
+  public Map<Integer, String> racks() {
+    Map<Integer, String> racks = new TreeMap<>();
+    get(admin.describeCluster().nodes(), "listing the brokers", DESCRIBE_CLUSTER)
+        .forEach(node -> racks.put(node.id(), node.hasRack() ? node.rack() : ""));
+    return racks;
+  }
+
+  @Override
+  public long fetchMaxBytes(int broker) {
+    if (!allowed.contains(AclOperation.DESCRIBE_CONFIGS) || !racks().containsKey(broker)) {
+      return FetchFit.DEFAULT_FETCH_MAX_BYTES;
+    }
+    return Optional.ofNullable(configOfBroker(broker).get(FetchFit.FETCH_MAX_BYTES))
+        .map(ConfigEntry::value)
+        .map(Long::valueOf)
+        .orElse(FetchFit.DEFAULT_FETCH_MAX_BYTES);
+  }
+
+  @Override
+  public boolean hasUnfitFetch(int broker, TopicPartition partition, FetchFit fit) {
+    try {
+      return FetchSizes.hasUnfitFetch(
+          clients.settings(), broker, partition.topic(), partition.partition(), fit);
+    } catch (IOException e) {
+      throw new ClusterFailure(
+          "%s could not be fetched: %s. Run this again.".formatted(partition, e.getMessage()),
+          false);
+    }
+  }
+
   /** A broker that lists the operations at all lists Describe for a topic that it describes. */
   private static Set<AclOperation> allowedOn(TopicDescription topic) {
     Set<AclOperation> listed = topic.authorizedOperations();
@@ -215,11 +265,15 @@ public final class KafkaCluster implements Cluster {
   @Override
   public Map<String, String> settingsOfBroker(int broker) {
     return values(
-        get(
-            admin.describeConfigs(List.of(broker(broker))).values().get(broker(broker)),
-            "reading the settings of broker " + broker,
-            "DescribeConfigs on the cluster"),
+        configOfBroker(broker),
         entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG);
+  }
+
+  private Config configOfBroker(int broker) {
+    return get(
+        admin.describeConfigs(List.of(broker(broker))).values().get(broker(broker)),
+        "reading the settings of broker " + broker,
+        "DescribeConfigs on the cluster");
   }
 
   @Override
@@ -247,6 +301,21 @@ public final class KafkaCluster implements Cluster {
   }
 
   @Override
+  public void cancelReassignments(Set<TopicPartition> partitions) {
+    Map<TopicPartition, Optional<NewPartitionReassignment>> none = new HashMap<>();
+    partitions.forEach(partition -> none.put(partition, Optional.empty()));
+    for (KafkaFuture<Void> answer : admin.alterPartitionReassignments(none).values().values()) {
+      try {
+        await(answer);
+      } catch (NoReassignmentInProgressException _) {
+        // It has finished meanwhile, which the next description shows.
+      } catch (KafkaException e) {
+        throw failure(e, "cancelling the reassignment", ALTER_CLUSTER);
+      }
+    }
+  }
+
+  @Override
   public void electPreferredLeaders(Set<TopicPartition> partitions) {
     get(
             admin.electLeaders(ElectionType.PREFERRED, partitions).partitions(),
@@ -262,9 +331,7 @@ public final class KafkaCluster implements Cluster {
   @Override
   public Optional<LogDirs> logDirs(int broker) {
     // Admin would wait for the address of a fenced broker until the timeout.
-    if (!ids(List.copyOf(
-            get(admin.describeCluster().nodes(), "listing the brokers", DESCRIBE_CLUSTER)))
-        .contains(broker)) {
+    if (!racks().containsKey(broker)) {
       return Optional.empty();
     }
     try {
@@ -282,7 +349,14 @@ public final class KafkaCluster implements Cluster {
               .replicaInfos()
               .forEach((partition, replica) -> sizes.merge(partition, replica.size(), Math::max)));
       return Optional.of(
-          new LogDirs(sizes, logDirs.stream().anyMatch(logDir -> logDir.error() != null)));
+          new LogDirs(
+              sizes,
+              logDirs.stream().anyMatch(logDir -> logDir.error() != null),
+              !logDirs.isEmpty() && logDirs.stream().allMatch(LogDirDescription::isCordoned),
+              logDirs.stream()
+                  .filter(logDir -> !logDir.isCordoned())
+                  .flatMapToLong(logDir -> logDir.usableBytes().stream())
+                  .min()));
     } catch (RetriableException e) {
       return Optional.empty();
     } catch (KafkaException e) {
