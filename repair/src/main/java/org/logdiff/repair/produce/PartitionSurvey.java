@@ -137,7 +137,7 @@ final class PartitionSurvey {
     long start =
         topic.isCompacted() || sinceMs < 0
             ? leaders.logStartOffset(partition)
-            : Math.min(end, leaders.offsetAt(partition, sinceMs).orElse(end));
+            : Math.min(end, leaders.offsetBefore(partition, sinceMs));
     read(leaders, start, end, patience);
     // The last records of a run that was killed may have been replicated meanwhile.
     long laterEnd = leaders.endOffset(partition, IsolationLevel.READ_UNCOMMITTED);

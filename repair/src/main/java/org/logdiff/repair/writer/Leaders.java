@@ -35,8 +35,18 @@ public interface Leaders extends Closeable {
 
   long logStartOffset(TopicPartition partition);
 
-  /** Of the first record whose timestamp is not below the given one. */
+  /** The leader's answer to a lookup by time. See {@link #offsetBefore} for an empty one. */
   OptionalLong offsetAt(TopicPartition partition, long timestampMs);
+
+  /**
+   * An offset below which every record is older than the given time. An empty answer does not mean
+   * that all records are: the leader searches only the first segment whose largest timestamp fits,
+   * and finds nothing if the fitting records of that segment are below the log start offset
+   * (UnifiedLog.fetchOffsetByTimestamp, Kafka 4.4.0).
+   */
+  default long offsetBefore(TopicPartition partition, long timestampMs) {
+    return offsetAt(partition, timestampMs).orElseGet(() -> logStartOffset(partition));
+  }
 
   /** The last stable offset or the high watermark. */
   long endOffset(TopicPartition partition, IsolationLevel isolation);

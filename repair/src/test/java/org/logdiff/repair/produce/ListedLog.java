@@ -33,6 +33,10 @@ public final class ListedLog implements Leaders {
   boolean deletesNewKeys;
   boolean saysYes;
   boolean meansToUndo = true;
+
+  /** As after DeleteRecords, until retention has removed the segment. */
+  boolean isLookupEmpty;
+
   int questions;
   Runnable beforeSend = () -> {};
   Runnable afterSend = () -> {};
@@ -91,7 +95,7 @@ public final class ListedLog implements Leaders {
   @Override
   public OptionalLong offsetAt(TopicPartition partition, long timestampMs) {
     return records.stream()
-        .filter(each -> each.message().timestampMs() >= timestampMs)
+        .filter(each -> !isLookupEmpty && each.message().timestampMs() >= timestampMs)
         .mapToLong(Stored::offset)
         .findFirst();
   }

@@ -49,6 +49,15 @@ class ReplayTest {
     assertEquals(0, log.records.get(3).message().headers().size());
   }
 
+  @Test
+  void copiesAreFoundAlsoIfTheLookupByTimeFindsNothing() throws Exception {
+    log.settings = Map.of("cleanup.policy", "delete", "retention.ms", "-1");
+    log.isLookupEmpty = true;
+    serve("1 b 2");
+
+    assertEquals(List.of("a=1"), produce(file("0 a 1", "1 b 2"), null));
+  }
+
   /** The file's records are of 1970, and the key a has offset 1. */
   @ParameterizedTest
   @CsvSource({
@@ -301,7 +310,8 @@ class ReplayTest {
 
   @Test
   void aRunThatWasKilledIsCompletedFirst() throws Exception {
-    Path file = file("0 a 1", "1 b 2");
+    Path file = file("100 a 1", "101 b 2");
+    serve("99 other 1"); // the new records follow it without a gap, which would look compacted
     log.beforeSend = () -> log.append(message("a", "theirs", 2000));
     log.afterSend =
         () -> {
