@@ -1,14 +1,17 @@
 package org.logdiff.repair;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.commons.io.FileUtils;
@@ -20,6 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
+import org.logdiff.cli.compare.script.Script;
+import org.logdiff.repair.run.PlanFile;
+import org.logdiff.repair.run.Stop;
 
 /**
  * The file that a person reads, and what the program says about one that is not as it was written.
@@ -94,6 +100,35 @@ class PlanFileTest {
         new ProcessBuilder("sh", "-c", install).directory(host.file("").toFile()).start();
     assertEquals("apply plan --execute a b\n", shell.inputReader(UTF_8).readAllAsString());
     assertEquals(7, shell.waitFor());
+  }
+
+  /** No shell can object to a prefix of the first line. */
+  @ParameterizedTest
+  @CsvSource({"plan, sh", "remedy, bash"})
+  void aScriptThatIsCutAtAnyByteFails(String name, String shell) throws Exception {
+    byte[] whole = Files.readAllBytes(host.file(name));
+    String text = new String(whole, ISO_8859_1);
+    int fields = text.indexOf(Script.BEGIN);
+    Path cuts = Files.createDirectory(host.file("cuts"));
+    for (int length = text.indexOf('\n') + 2; length < fields; length++) {
+      Files.write(cuts.resolve("" + length), Arrays.copyOf(whole, length));
+    }
+    String runAll =
+        "mkdir real; printf '#!/bin/sh\\nexit 7' >real/logdiff-repair; : >real/logdiff; chmod +x real/*;"
+            + " for cut in cuts/*; do LOGDIFF=real/logdiff $0 $cut 2>/dev/null && echo $cut; done;"
+            + " $0 cuts/600 2>&1; echo $?";
+    Process all =
+        new ProcessBuilder("sh", "-c", runAll, shell).directory(host.file("").toFile()).start();
+    assertEquals(
+        "Stopped: cuts/600 was cut short, so nothing is changed.\n1\n",
+        all.inputReader(UTF_8).readAllAsString());
+
+    // The shell hands the longer ones to the program. Without its last line break, all is there.
+    for (int length = fields; length < whole.length - 1; length++) {
+      Path work = Files.createDirectory(cuts.resolve("work" + length));
+      Path cut = Files.write(work.resolve("cut"), Arrays.copyOf(whole, length));
+      assertThrows(Stop.class, () -> PlanFile.read(cut.toString(), work), cut.toString());
+    }
   }
 
   @ParameterizedTest

@@ -38,18 +38,31 @@ public record Script(
   private static final int MOST_LINES_INSIDE = 1_000;
 
   /**
+   * A shell runs no part of a group in braces that lacks its end, and calls that a syntax error. So
+   * a script that is cut anywhere behind its first line fails: by that error, by this trap, or
+   * because the program misses {@link #END}.
+   */
+  private static final String HEAD =
+      """
+      #!/bin/sh
+      { trap 'echo "Stopped: $0 was cut short, so nothing is changed." >&2; exit 1' EXIT; } #
+      #
+      """;
+
+  /**
    * The program beside the logdiff that the operator uses comes first, as it is of that release.
    * Each line ends in a comment, which takes the carriage return that a mail or a ticket may add.
    */
   private static final String START =
       """
       #
-      logdiff=$(readlink -f "$(command -v "${LOGDIFF:-logdiff}")" 2>/dev/null) #
-      for program in "$logdiff-repair" "$(command -v logdiff-repair)" %s; do #
-        if [ -x "$program" ]; then exec "$program" apply "$0" "$@"; fi #
-      done #
-      echo 'Stopped: logdiff-repair is not on this host. Unpack logdiff here, and put its folder bin on the PATH.' >&2 #
-      exit 1 #
+      { trap - EXIT #
+        logdiff=$(readlink -f "$(command -v "${LOGDIFF:-logdiff}")" 2>/dev/null) #
+        for program in "$logdiff-repair" "$(command -v logdiff-repair)" %s; do #
+          if [ -x "$program" ]; then exec "$program" apply "$0" "$@"; fi #
+        done #
+        echo 'Stopped: logdiff-repair is not on this host. Unpack logdiff here, and put its folder bin on the PATH.' >&2 #
+        exit 1; } #
       #
       # shellcheck disable=SC2317
       """;
@@ -67,7 +80,7 @@ public record Script(
    * @param listsFile the name of the file that {@link #writeListsApart} has written
    */
   void writeTo(Appendable out, Optional<String> listsFile) throws IOException {
-    out.append("#!/bin/sh\n");
+    out.append(HEAD);
     comment(comments, out);
     String fields = PlanFields.text(plan);
     out.append(START.formatted(PosixShell.quoted(installed(PROGRAM).orElse(""))))
