@@ -76,6 +76,16 @@ class WayBackTest {
     assertEquals(incident.disputed.size() - 2, incident.cluster.leaders.sent.size() - sent);
   }
 
+  @Test
+  void theWriterReadsNothingFromBeforeTheSave() throws Exception {
+    long savedEndOffset = incident.log.endOffset();
+
+    repair("script", "write\n");
+
+    assertFalse(incident.cluster.leaders.sent.isEmpty());
+    assertEquals(savedEndOffset, incident.cluster.leaders.lowestReadOffset);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aLaterAnswerOverrulesTheStatementWithOneApproval(boolean isList) throws Exception {

@@ -9,10 +9,24 @@ import org.apache.kafka.common.TopicPartition;
  * fields. The verb comes last, so that a line that was cut short is never taken for another record.
  *
  * @param sinceOffset a record of the key at or above this offset is newer than the decision
+ * @param unseenOffset the log is known to have no such record below this offset; if it is the
+ *     higher one, the line has both offsets, as in {@code 12+400}
  */
-public record Row(TopicPartition partition, long sinceOffset, Message message) {
+public record Row(TopicPartition partition, long sinceOffset, long unseenOffset, Message message) {
+  public Row {
+    unseenOffset = Math.max(sinceOffset, unseenOffset);
+  }
+
+  public Row(TopicPartition partition, long sinceOffset, Message message) {
+    this(partition, sinceOffset, sinceOffset, message);
+  }
+
   public Row(String topic, int partition, long sinceOffset, Message message) {
     this(new TopicPartition(topic, partition), sinceOffset, message);
+  }
+
+  public Row unchangedBelow(long offset) {
+    return new Row(partition, sinceOffset, offset, message);
   }
 
   public String line() {
@@ -20,7 +34,7 @@ public record Row(TopicPartition partition, long sinceOffset, Message message) {
         "\t",
         partition.topic(),
         Integer.toString(partition.partition()),
-        Long.toString(sinceOffset),
+        sinceOffset + (unseenOffset > sinceOffset ? "+" + unseenOffset : ""),
         message.headersText(),
         message.key(),
         message.value() == null
@@ -35,12 +49,13 @@ public record Row(TopicPartition partition, long sinceOffset, Message message) {
     if (!isValue && !(fields.length == 6 && fields[5].equals("delete"))) {
       return Optional.empty();
     }
+    String[] offsets = fields[2].split("\\+", 2);
     try {
       return Optional.of(
           new Row(
-              fields[0],
-              Integer.parseInt(fields[1]),
-              Long.parseLong(fields[2]),
+              new TopicPartition(fields[0], Integer.parseInt(fields[1])),
+              Long.parseLong(offsets[0]),
+              Long.parseLong(offsets[offsets.length - 1]),
               new Message(
                   Escaped.of(Escaped.bytes(fields[4])),
                   isValue ? Message.parseBase64(fields[6]) : null,

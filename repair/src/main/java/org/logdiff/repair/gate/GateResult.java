@@ -172,7 +172,9 @@ final class GateResult {
       gate.release(
           approvedCode,
           change -> {
-            Row row = Messages.row(change.key(), change.ruling().decision().orElseThrow());
+            Row row =
+                Messages.row(change.key(), change.ruling().decision().orElseThrow())
+                    .unchangedBelow(gate.unseenOffset(change.key()));
             out.write(row.line() + "\n");
             written.add(row.partition());
             decisions

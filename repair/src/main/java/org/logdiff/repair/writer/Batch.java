@@ -2,6 +2,7 @@ package org.logdiff.repair.writer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
@@ -67,6 +68,11 @@ record Batch(
    */
   boolean isSettled() {
     return attempts.isEmpty() || attempts.get(attempts.size() - 1).isInLog();
+  }
+
+  Batch without(Set<String> keys) {
+    List<Attempt> rest = attempts.stream().filter(each -> !keys.contains(each.key())).toList();
+    return new Batch(job, partition, topicId, checkedOffset, rest);
   }
 
   /** The copy of a producer's record is left out, so that it counts as that producer's. */

@@ -79,7 +79,8 @@ final class BatchWriter {
     UNDER_WAY.lock();
     try {
       Leaders.Sent sent = send(messages, false);
-      resume();
+      restoreOverwritten();
+      session.journal().finish(batch, Set.of());
       return sent;
     } finally {
       UNDER_WAY.unlock();
@@ -97,10 +98,22 @@ final class BatchWriter {
     }
   }
 
-  /** Completes the batch of a run that was interrupted. */
-  void resume() throws IOException {
+  /**
+   * Completes the batch of a run that was interrupted.
+   *
+   * @return how many keys were named because they can no longer be checked; no later run names them
+   */
+  int resume() throws IOException {
     restoreOverwritten();
-    session.journal().finish(batch);
+    List<String> doubtful = new RemovedRecords(leaders, batch).doubtfulKeys();
+    if (!doubtful.isEmpty()) {
+      session.say(
+          "  %s: some offsets from %s on have no record. They were compacted since the interruption, unless they are transaction markers. If a producer wrote one of these keys between the check and the write, its record is lost:",
+          partition, batch.checkedOffset());
+      doubtful.forEach(key -> session.say("    %s", key));
+    }
+    session.journal().finish(batch, Set.copyOf(doubtful));
+    return doubtful.size();
   }
 
   /** The offsets of the writer's records, without the copies of producers' records. */

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
@@ -102,7 +103,10 @@ final class Journal {
     Files.move(fresh, batchFile, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  void finish(Batch batch) throws IOException {
+  /**
+   * @param givenUp the keys that no later run is to check
+   */
+  void finish(Batch batch, Set<String> givenUp) throws IOException {
     String prefix = prefix(batch.job(), batch.partition(), batch.topicId());
     StringBuilder lines = new StringBuilder();
     // The line break before and the full stop behind make a line harmless that was cut short.
@@ -110,10 +114,11 @@ final class Journal {
         .ownOffsets()
         .forEachRange((first, last) -> lines.append("\n" + prefix + first + " " + last + " ."));
     write(writtenFile, lines.toString(), StandardOpenOption.APPEND);
-    if (batch.isSettled()) {
+    Batch rest = batch.without(givenUp);
+    if (batch.isSettled() || rest.isSettled()) {
       drop(batch);
     } else {
-      save(batch);
+      save(rest);
       Files.move(batchFile, waitingFile(batch.partition()), StandardCopyOption.ATOMIC_MOVE);
     }
   }

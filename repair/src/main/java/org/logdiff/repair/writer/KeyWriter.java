@@ -118,17 +118,21 @@ public final class KeyWriter {
 
   private void completeBatches() throws IOException {
     Optional<Batch> unfinished = session.journal().unfinished();
-    if (unfinished.isPresent()) {
-      complete(unfinished.get());
-    }
+    long doubtfulKeys = unfinished.isPresent() ? complete(unfinished.get()) : 0;
     for (Batch batch : session.journal().allWaiting()) {
       if (unfinished.filter(each -> each.partition().equals(batch.partition())).isEmpty()) {
-        complete(batch);
+        doubtfulKeys += complete(batch);
       }
+    }
+    if (doubtfulKeys > 0) {
+      throw new IOException(
+          "the log cannot show whether the interrupted run has overwritten a producer's record of the %s above. Have the topic's team check each key, and produce its latest value again if that is missing. Keep this output, because the next run goes on without naming the keys again"
+              .formatted(doubtfulKeys == 1 ? "key" : doubtfulKeys + " keys"));
     }
   }
 
-  private void complete(Batch batch) throws IOException {
+  /** Returns the number of keys that can no longer be checked. */
+  private int complete(Batch batch) throws IOException {
     Optional<TopicRules> topic =
         session
             .leaders()
@@ -138,9 +142,9 @@ public final class KeyWriter {
       session.say(
           "An earlier run was interrupted while it wrote to %s. Its records are read back first.",
           batch.partition());
-      new BatchWriter(session, batch, topic.get()).resume();
-    } else {
-      session.journal().drop(batch);
+      return new BatchWriter(session, batch, topic.get()).resume();
     }
+    session.journal().drop(batch);
+    return 0;
   }
 }

@@ -74,7 +74,7 @@ final class RowWriter {
         && rows.peek() != null
         && rows.peek().partition().equals(partition)) {
       Row row = rows.take();
-      watched.add(row.message().key(), row.sinceOffset());
+      watched.add(row.message().key(), row.sinceOffset(), row.unseenOffset());
       heapBytes += WatchedKeys.heapBytes(row);
     }
     return watched;

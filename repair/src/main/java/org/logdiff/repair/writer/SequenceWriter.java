@@ -67,7 +67,7 @@ public final class SequenceWriter implements Closeable {
     if (topic.isCompacted()) {
       watched = Optional.of(new WatchedKeys(session, JOB, partition));
       for (String key : keys) {
-        watched.get().add(key, sinceOffset);
+        watched.get().add(key, sinceOffset, sinceOffset);
       }
     }
     targets.put(partition, new Target(topic, watched, new ArrayList<>()));

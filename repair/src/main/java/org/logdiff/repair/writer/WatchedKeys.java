@@ -58,10 +58,14 @@ final class WatchedKeys {
     retainedOffset = topic.hasRetention() ? logStartOffset : -1;
   }
 
-  /** All keys are added before the log is read. */
-  void add(String key, long sinceOffset) {
+  /**
+   * All keys are added before the log is read.
+   *
+   * @param unseenOffset as in {@link Row}
+   */
+  void add(String key, long sinceOffset, long unseenOffset) {
     keys.computeIfAbsent(key, _ -> new History()).sinceOffset = sinceOffset;
-    stableOffset = Math.max(Math.min(stableOffset, sinceOffset), logStartOffset);
+    stableOffset = Math.max(Math.min(stableOffset, unseenOffset), logStartOffset);
     rowCount++;
   }
 

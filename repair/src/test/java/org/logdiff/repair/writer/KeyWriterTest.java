@@ -47,6 +47,15 @@ class KeyWriterTest {
   }
 
   @Test
+  void theWriterReadsOnlyWhatTheCopiesHaveNotShown() throws IOException {
+    leaders.skipTo("foo", 50);
+    produce("live", "new", Fate.COMMITTED);
+    write(ROWS.stream().map(row -> row.unchangedBelow(50)).toList())
+        .ends(0, "1 deletion written", "has written since: live");
+    assertEquals(50, leaders.lowestReadOffset);
+  }
+
+  @Test
   void aRecordThatArrivesDuringADryRunIsNotTakenForAnOpenTransaction() throws IOException {
     leaders.afterStableOffset = () -> produce("live", "new", Fate.COMMITTED);
     WriterRun.of(leaders, folder, "dry-run", ROWS).ends(0, "It would write 1 value and 1 deletion");
@@ -150,6 +159,64 @@ class KeyWriterTest {
     leaders.logStartOffset = 4;
     write(List.of(ROWS.get(0))).ends(0, "a producer has written since: gone");
     assertEquals("new", leaders.store("foo").get("gone"));
+  }
+
+  /** The producer's record gets offset 1, and the writer's records 2 and 3. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRaceThatCompactionHidesIsNamedOnce(boolean hasTombstoneExpired) throws IOException {
+    leaders.beforeSend.add(() -> produce("gone", "created again", Fate.COMMITTED));
+    killAfterWriting("live");
+    leaders.remove("foo", 0);
+    leaders.remove("foo", 1);
+    if (hasTombstoneExpired) {
+      leaders.remove("foo", 2);
+    }
+    write(ROWS).ends(1, "were compacted", "\n    gone\n", "cannot show whether");
+    assertFalse(KeyWriter.hasOpenBatch(folder.resolve("journal")));
+    write(ROWS).ends(0);
+  }
+
+  @Test
+  void compactionOfOtherOffsetsLeavesNoDoubt() throws IOException {
+    killAfterWriting("live");
+    List.of("first", "second", "third").forEach(each -> produce("other", each, Fate.COMMITTED));
+    List.of(0, 3, 4).forEach(offset -> leaders.remove("foo", offset));
+    write(ROWS).ends(0, "2 keys that the script has already written");
+  }
+
+  @Test
+  void aKeyThatAProducerHasWrittenSinceLeavesNoDoubt() throws IOException {
+    leaders.beforeSend.add(() -> produce("gone", "created again", Fate.COMMITTED));
+    killAfterWriting("live");
+    produce("gone", "newest", Fate.COMMITTED);
+    leaders.remove("foo", 1);
+    WriterRun run = write(ROWS);
+    run.ends(1, "\n    live\n");
+    assertFalse(run.said().contains("    gone"), run.said());
+  }
+
+  @Test
+  void aRecordThatWasNeverSentDoesNotStopEveryRun() throws IOException {
+    leaders.beforeSend.add(() -> {
+      throw new KafkaException("killed");
+    });
+    write(ROWS).ends(1, "killed");
+    leaders.skipTo("foo", 3);
+    write(List.of()).ends(1, "cannot show whether");
+    leaders.skipTo("foo", 6);
+    write(ROWS).ends(0, "1 value and 1 deletion written");
+  }
+
+  private void killAfterWriting(String key) throws IOException {
+    leaders.afterAppend =
+        (_, message) -> {
+          if (message.key().equals(key)) {
+            throw new KafkaException("killed");
+          }
+        };
+    write(ROWS).ends(1, "killed");
+    leaders.afterAppend = (_, _) -> {};
   }
 
   @Test

@@ -47,6 +47,9 @@ public final class ModelLeaders implements Leaders {
   /** While a follower is dead and still in the ISR, nothing from this offset on is acknowledged. */
   long highWatermark = Long.MAX_VALUE;
 
+  /** The lowest offset that anybody has read. */
+  public long lowestReadOffset = Long.MAX_VALUE;
+
   public String topicId = "first";
   private final Map<String, List<Entry>> logs = new HashMap<>();
 
@@ -151,6 +154,7 @@ public final class ModelLeaders implements Leaders {
       long to,
       Consumer<Stored> into) {
     for (long offset = from; offset < to; offset++) {
+      lowestReadOffset = Math.min(lowestReadOffset, offset);
       Entry entry = log(partition.topic()).get((int) offset);
       if (entry.message() != null
           && (isolation == IsolationLevel.READ_UNCOMMITTED || entry.fate() == Fate.COMMITTED)) {

@@ -89,6 +89,14 @@ public record Copies(EvidenceView view, Map<String, Map<Integer, Path>> director
     return fetched(partition, broker).map(FetchedReplica::logStartOffset).orElse(0L);
   }
 
+  /** The offset below which the copy has all of the log; 0 if the copy does not show that. */
+  long wholeUpTo(String partition, int broker) throws IOException {
+    return fetched(partition, broker)
+        .filter(each -> each.localStartOffset() <= each.logStartOffset())
+        .map(FetchedReplica::highWatermark)
+        .orElse(0L);
+  }
+
   private Optional<FetchedReplica> fetched(String partition, int broker) throws IOException {
     return FetchedReplica.in(PartitionDirectory.listExisting(view, replica(partition, broker)));
   }

@@ -75,6 +75,11 @@ public final class Gate {
     return restsOnLogs;
   }
 
+  /** See {@link PresentLogs#unseenOffset}. */
+  public long unseenOffset(SavedKey key) {
+    return logs.map(each -> each.unseenOffset(key)).orElse(key.sinceOffset());
+  }
+
   /** Whether the change has passed the gate before, with all its decisions and writes. */
   public boolean hasPassedBefore() {
     return hasPassed && !hasNews;

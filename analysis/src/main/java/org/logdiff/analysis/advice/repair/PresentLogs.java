@@ -24,6 +24,7 @@ public final class PresentLogs {
   private final BitSet changedTwice = new BitSet();
   private final BitSet likeOurs = new BitSet();
   private final BitSet onceForeign = new BitSet();
+  private final Map<String, Long> readOffsets = new HashMap<>();
   private final Set<String> compacted = new HashSet<>();
   private final Map<String, Long> logStartOffsets = new HashMap<>();
 
@@ -59,7 +60,9 @@ public final class PresentLogs {
     String name = partition.name();
     int leader = copies.leaderOf(partition);
     logStartOffsets.put(name, copies.logStartOffset(name, leader));
+    readOffsets.put(name, endOffset);
     for (int broker : copies.brokersOf(name)) {
+      readOffsets.merge(name, copies.wholeUpTo(name, broker), Math::min);
       Copies.Records notes =
           (found, isCommitted) -> {
             int key = index.numberOf(name, found.record().key().orElseThrow());
@@ -75,8 +78,11 @@ public final class PresentLogs {
               if (found.record().offset() == newestValueOffsets[key]) {
                 withNewestValue.set(key);
               }
-            } else if (isCommitted) {
-              writtenSomewhere.set(key);
+            } else {
+              readOffsets.merge(name, found.record().offset(), Math::min);
+              if (isCommitted) {
+                writtenSomewhere.set(key);
+              }
             }
             if (broker == leader && isCommitted) {
               serve(key, found);
@@ -106,6 +112,14 @@ public final class PresentLogs {
       mayBeWriter.putIfAbsent(lastProducerIds[key], likeOurs.get(key));
     }
     servedDigests[key] = digest;
+  }
+
+  /**
+   * The offset from which the writer must look for newer records of a key. Below it, no copy has a
+   * newer record of any saved key, not even in an open transaction.
+   */
+  long unseenOffset(SavedKey key) {
+    return readOffsets.get(key.partitionName());
   }
 
   /** Whether records are gone that were written after the keys were saved. */
