@@ -15,7 +15,15 @@ import org.logdiff.analysis.evidence.config.CompactionPause;
 
 class CompactionPauseTest {
   @ParameterizedTest
-  @CsvSource({",", "0,", ",1", "60000,86400000", "5,9223372036854775807", ",9223372036854775807"})
+  @CsvSource({
+    ",",
+    "0,",
+    ",1",
+    "60000,86400000",
+    "5,9223372036854775807",
+    ",9223372036854775807",
+    ",100000000000000"
+  })
   void thePauseHoldsTheEarlierLags(String min, String max) {
     Map<String, String> before = new HashMap<>();
     before.compute(MIN_LAG, (name, none) -> min);
@@ -36,11 +44,40 @@ class CompactionPauseTest {
     assertEquals(before, topic);
   }
 
+  @ParameterizedTest
+  @CsvSource({",,", ",,1000", "1000,604800000,1000", "1000,604800000,", "1000,,1000"})
+  void aSecondPauseHoldsTheSameMaximum(String min, String max, String revertedMin) {
+    Map<String, String> topic = new HashMap<>();
+    topic.compute(MIN_LAG, (_, _) -> min);
+    topic.compute(MAX_LAG, (_, _) -> max);
+    for (int pauses = 0; pauses < 3; pauses++) {
+      topic.putAll(CompactionPause.settings(topic));
+      assertTrue(CompactionPause.isOwn(MAX_LAG, topic.get(MAX_LAG)), topic::toString);
+      assertEquals(max, CompactionPause.earlier(MAX_LAG, topic.get(MAX_LAG)).orElse(null));
+      assertTrue(Long.parseLong(topic.get(MIN_LAG)) <= Long.parseLong(topic.get(MAX_LAG)));
+      topic.compute(MIN_LAG, (_, _) -> revertedMin);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "400000604800000, 604800000",
+    "399999999999999,",
+    "299999999999999,",
+    "499999999999999,"
+  })
+  void aMaximumThatAnEarlierReleaseHasPausedTwiceIsDecoded(String doubled, String earlier) {
+    assertTrue(CompactionPause.isOwn(MAX_LAG, doubled));
+    assertEquals(earlier, CompactionPause.earlier(MAX_LAG, doubled).orElse(null));
+  }
+
   @Test
   void otherLongLagsAreTheTopicsOwn() {
     assertFalse(CompactionPause.isOwn(MIN_LAG, Long.toString(Long.MAX_VALUE)));
     assertFalse(CompactionPause.isOwn(MIN_LAG, "31536000000"));
     assertFalse(CompactionPause.isOwn(MIN_LAG, "for ever"));
+    assertFalse(CompactionPause.isOwn(MAX_LAG, "315360000000000"));
+    assertFalse(CompactionPause.isOwn(MAX_LAG, "400000000000000"));
     assertFalse(CompactionPause.isOwn("retention.ms", "99999999999999"));
   }
 }
