@@ -78,6 +78,17 @@ class PrecautionsScriptTest {
   }
 
   @Test
+  void aPauseThatIsSetAgainEndsWithTheEarlierMaximumLag() throws Exception {
+    settings.put(CompactionPause.MAX_LAG, "604800000");
+    Map<String, String> before = Map.copyOf(settings);
+    execute(0).ends(1, BY_HAND);
+    settings.put(CompactionPause.MIN_LAG, "60000");
+    execute(1).ends(1, CONFIRMATION);
+    execute(1).ends(0, "is carried out");
+    assertEquals(before, settings);
+  }
+
+  @Test
   void thePauseOfAnEarlierPlanNeedsThatConfirmationToo() throws Exception {
     Map<String, String> pause = CompactionPause.settings(Map.of());
     settings.putAll(pause);
