@@ -60,6 +60,7 @@ public final class ClusterFetch implements AutoCloseable {
   private ClusterListing listing;
   private Map<String, Integer> features;
   private OffsetWindow window = OffsetWindow.ALL;
+  private Map<TopicPartition, Long> firstOffsets = Map.of();
   private Optional<Path> metadataLog = Optional.empty();
   private long metadataBytes;
   private boolean needsOlderMetadata;
@@ -195,6 +196,12 @@ public final class ClusterFetch implements AutoCloseable {
     }
     requireAnyReplica();
     describe();
+  }
+
+  /** As {@link #run}, but each of these partitions is fetched only from an offset on. */
+  public void runFrom(Map<TopicPartition, Long> offsets) throws IOException {
+    firstOffsets = offsets;
+    run(OffsetWindow.from(0)); // unlike ALL, this does not ask for room for the whole logs
   }
 
   /** As {@link #run}, but only for some offsets. A second call replaces what the first fetched. */
@@ -439,7 +446,11 @@ public final class ClusterFetch implements AutoCloseable {
     copy(
             partition,
             new ReplicaCopies.Request(
-                plan.replicas(), window, Long.MAX_VALUE, isCounted, allowedBytes))
+                plan.replicas(),
+                firstOffsets.containsKey(name) ? OffsetWindow.from(firstOffsets.get(name)) : window,
+                Long.MAX_VALUE,
+                isCounted,
+                allowedBytes))
         .ifPresent(result -> {
           asked.put(name, result);
           inWork.add(name);

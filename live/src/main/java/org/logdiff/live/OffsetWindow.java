@@ -12,6 +12,10 @@ public record OffsetWindow(long firstOffset, long lastOffset, long span, boolean
   public static final OffsetWindow ALL =
       new OffsetWindow(Long.MIN_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, false);
 
+  static OffsetWindow from(long firstOffset) {
+    return new OffsetWindow(firstOffset, Long.MAX_VALUE, Long.MAX_VALUE, false);
+  }
+
   /** Where the fetch of a log with these limits begins. */
   long firstIn(long startOffset, long endOffset) {
     long first = Math.max(startOffset, Math.min(firstOffset, endOffset));

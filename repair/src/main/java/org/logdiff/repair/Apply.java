@@ -120,6 +120,7 @@ final class Apply {
     } finally {
       run.log.add("end", with);
       run.log.inWords().ifPresent(run.operator::say);
+      run.operator.sayLastLine();
       run.releaseLock();
     }
   }

@@ -2,10 +2,13 @@ package org.logdiff.repair;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +23,8 @@ import org.logdiff.repair.run.Stop;
 
 /** The running cluster, this installation's logdiff, and the kubectl on the PATH. */
 final class RealOutside implements Outside {
+  private static final long WATCH_SECONDS = 2;
+
   @Override
   public Cluster connect(ClientSettings settings, Duration patience) {
     return new KafkaCluster(new Clients(settings), patience);
@@ -41,6 +46,14 @@ final class RealOutside implements Outside {
             () -> process.errorReader(UTF_8).lines().collect(Collectors.joining("\n")));
     String out = process.inputReader(UTF_8).readAllAsString();
     return new Output(process.onExit().join().exitValue(), out, err.join());
+  }
+
+  @Override
+  public Closeable watch(Runnable look) {
+    ScheduledExecutorService timer =
+        Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
+    var _ = timer.scheduleWithFixedDelay(look, WATCH_SECONDS, WATCH_SECONDS, TimeUnit.SECONDS);
+    return timer::shutdownNow;
   }
 
   @Override

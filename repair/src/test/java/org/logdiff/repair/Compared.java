@@ -1,6 +1,7 @@
 package org.logdiff.repair;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.logdiff.cli.output.json.ToolJson;
 /** Comparisons of a {@link ModelCluster}. */
 final class Compared {
   private static final ToolJson TOOL = ToolJson.of("1.0", null, List.of());
-  private static final RunJson RUN = new RunJson("a", "b", "c", null, "17", "Linux");
+  private static final RunJson RUN = RunJson.since(Instant.now(), null);
 
   private Compared() {}
 

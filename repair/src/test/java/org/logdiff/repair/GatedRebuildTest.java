@@ -1,5 +1,6 @@
 package org.logdiff.repair;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,7 +55,7 @@ class GatedRebuildTest {
   void aSourceThatWasDamagedSinceThePlanIsNotCopied() throws Exception {
     planForDamage();
     incident.log.damage(1, 0);
-    execute("approve\n").ends(1, "would copy has a damaged batch");
+    execute("approve\n").ends(1, "broker 1 has the finding damaged-batch", "The new plan is in");
     assertFalse(isRebuilt());
   }
 
@@ -61,9 +63,11 @@ class GatedRebuildTest {
   void aWaitingYesDropsNoReplicaAfterAFailedBackup() throws Exception {
     planForDamage();
     incident.cluster.refusals.put(FETCH, Answer.failed("No space left on device"));
-    execute("yes\n".repeat(9)).ends(1, "has failed, and the rebuild deletes", "is not approved");
+    execute("yes\n".repeat(9)).ends(1, "No space left", "no replica is rebuilt without a backup");
+    execute("approve\n").ends(1, "no replica is rebuilt without a backup");
     assertFalse(isRebuilt());
-    execute("approve\n").ends(0, "is carried out");
+    incident.cluster.refusals.clear();
+    execute("").ends(0, "is carried out");
     assertTrue(isRebuilt());
   }
 
@@ -71,20 +75,20 @@ class GatedRebuildTest {
   void aBackupThatWasCutShortSinceIsMadeAgainWithoutAQuestion() throws Exception {
     planForDamage();
     incident.cluster.refusedOnce.put("log-dirs 2", Answer.failed("Timed out"));
-    execute("").ends(1).never("No current backup");
+    execute("").ends(1).never("backup-2");
     Files.writeString(file(".*/broker-2/foo-0/.*log"), "");
     execute("")
-        .ends(0, "No current backup of this script has", "broker 2 is saved in")
+        .ends(0, "broker 2 is saved in " + tools.folder().resolve("backup-2"))
         .never("Type ");
   }
 
   @Test
-  void withoutABackupTheKeysAreSavedFromTheEvidence() throws Exception {
+  void withoutABackupOfTheReplicaTheKeysAreSavedFromTheEvidence() throws Exception {
     keepValueOnBroker2();
     planFrom(collect());
-    incident.cluster.refusals.put(FETCH, Answer.failed("Timed out"));
+    failToFetchBroker2();
     execute("yes\nyes\n").ends(0, "values in which it differed are saved", "your statement");
-    incident.cluster.refusals.clear();
+    incident.cluster.logdiff = incident::logdiff;
     assertPutBack();
   }
 
@@ -95,7 +99,7 @@ class GatedRebuildTest {
     Path copies = collect();
     FetchedCopies.stopCleanly(copies.resolve("broker-2"), incident.log.endOffset());
     planFrom(copies);
-    incident.cluster.refusals.put(FETCH, Answer.failed("Timed out"));
+    failToFetchBroker2();
     incident.cluster.stopped.add(2);
     incident.cluster.topic("foo").isr.remove(2);
     execute("yes\nyes\n").ends(1, "keep the directory", "Is broker 2 stopped?").never("to approve");
@@ -104,7 +108,7 @@ class GatedRebuildTest {
 
   /** The plan's sources have missed an ABORT since, and serve a value that was never committed. */
   @Test
-  void aBackupThatContradictsThePlanNeedsAnApproval() throws Exception {
+  void aBackupThatContradictsThePlanGetsANewPlan() throws Exception {
     planForDamage();
     incident.log.reassign(List.of(1, 3));
     incident.log.reassign(List.of(1, 2, 3));
@@ -112,9 +116,21 @@ class GatedRebuildTest {
     incident.log.appendMarker(7, false, 2);
     incident.log.appendInTransaction(7, "order", "paid");
     incident.log.appendMarker(7, true);
-    execute("yes\n").ends(1, "may be the correct one", "foo-0 ghost", "is not approved");
-    assertTrue(Files.readString(file(".*/rebuild.*csv")).contains("ghost,aborted,aborted"));
+    execute("approve\n").ends(1, "the plan is out of date", "Rebuild foo-0 on brokers 1 and 3");
     assertFalse(isRebuilt());
+  }
+
+  private void failToFetchBroker2() {
+    incident.cluster.logdiff =
+        words -> {
+          if (!words.getFirst().equals("collect") || isRebuilt()) {
+            return incident.logdiff(words);
+          }
+          incident.logdiff(words);
+          Path copies = Path.of(words.get(words.indexOf("--to") + 1));
+          assertDoesNotThrow(() -> PathUtils.deleteDirectory(copies.resolve("broker-2")));
+          return Answer.failed("Timed out");
+        };
   }
 
   private void keepValueOnBroker2() {

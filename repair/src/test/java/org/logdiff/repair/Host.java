@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Plan;
+import org.logdiff.cli.compare.script.Listing;
 import org.logdiff.cli.compare.script.PlanFields;
 import org.logdiff.cli.compare.script.PlanScript;
 import org.logdiff.cli.compare.script.Script;
@@ -65,13 +66,34 @@ final class Host {
     return home.resolve(name);
   }
 
+  /** The one folder that a repair has left. */
+  Path folder() throws IOException {
+    try (Stream<Path> entries = Files.list(home)) {
+      List<Path> folders =
+          entries.filter(each -> each.getFileName().toString().startsWith("repair-")).toList();
+      assertEquals(1, folders.size(), folders::toString);
+      return folders.getFirst();
+    }
+  }
+
   void write(String name, Plan plan) throws IOException {
     write(name, plan, Optional.empty());
   }
 
   void write(String name, Plan plan, Optional<Path> stateFile) throws IOException {
     try (Writer out = Files.newBufferedWriter(file(name))) {
-      PlanScript.of(plan, Compared.origin(stateFile), RecordDecoder.NONE).writeTo(out);
+      Script script = PlanScript.of(plan, Compared.origin(stateFile), RecordDecoder.NONE);
+      // The reports of Compared have no records, so this adds what the model's backups have.
+      Map<Listing, List<String>> lists = new HashMap<>(script.lists());
+      lists.put(
+          Listing.DIFFERENCES,
+          Stream.concat(
+                  lists.get(Listing.DIFFERENCES).stream(),
+                  cluster.topics.keySet().stream()
+                      .map(topic ->
+                          "%s-0 lacking 1,3 1-%s".formatted(topic, cluster.lostDeletions.size())))
+              .toList());
+      new Script(script.comments(), script.plan(), lists, script.counts()).writeTo(out);
     }
   }
 

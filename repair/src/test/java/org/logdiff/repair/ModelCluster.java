@@ -2,6 +2,7 @@ package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -124,6 +125,8 @@ final class ModelCluster implements Outside, Cluster {
   private long changedAtMs = Long.MIN_VALUE;
   private long nowMs;
   private boolean wasKilled;
+  private Runnable watcher = () -> {};
+  private boolean isTicking;
 
   /** A topic, whose partitions are all alike. */
   static final class Topic {
@@ -284,6 +287,9 @@ final class ModelCluster implements Outside, Cluster {
 
   @Override
   public Map<String, TopicState> describe(Collection<String> names) {
+    if (isTicking) {
+      return present(names);
+    }
     request("describe " + names);
     Map<String, TopicState> states = present(names);
     if (lag != null && nowMs < changedAtMs + 300 && lag.nextBoolean()) {
@@ -522,7 +528,10 @@ final class ModelCluster implements Outside, Cluster {
     return answer;
   }
 
-  /** Makes a real backup of {@link #lostDeletions}. Every other command finds nothing. */
+  /**
+   * Makes a real backup of {@link #lostDeletions}, which a rebuild removes. Every other command
+   * finds nothing.
+   */
   private Answer collectOrAgree(List<String> arguments) {
     if (!arguments.getFirst().equals("collect")) {
       return Answer.of("");
@@ -531,13 +540,35 @@ final class ModelCluster implements Outside, Cluster {
       for (String name : topics.keySet()) {
         ProtocolMock.Partition log = brokers.createTopic(name, 1).partitions().getFirst();
         log.append("first", "kept");
-        lostDeletions.forEach(key -> log.append(key.toArray(), "deleted", 2));
+        for (Bytes key : lostDeletions) {
+          if (topics.get(name).copiedLeaders.isEmpty()) {
+            log.append(key.toArray(), "deleted", 2);
+          } else {
+            log.skipOffset();
+          }
+        }
         lostDeletions.forEach(_ -> log.skipOffset());
         log.append("last", "kept");
       }
       return Answer.ofLogdiff(arguments, brokers, Map.of());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public Closeable watch(Runnable look) {
+    watcher = look;
+    return () -> watcher = () -> {};
+  }
+
+  /** Lets the program's background watch have its turn, which counts as no call. */
+  void tick() {
+    isTicking = true;
+    try {
+      watcher.run();
+    } finally {
+      isTicking = false;
     }
   }
 

@@ -95,8 +95,10 @@ class PlanScriptTest {
             "foo-0: replicas in the order 2,1,3 instead of 1,3,2");
     assertEquals(List.of(), cluster.changes);
     assertFalse(Files.exists(tools.file(".local")));
-    execute().ends(0, "Fetching all replicas", "Comparing", "is carried out").never(QUESTION);
-    execute().ends(0, "Done in an earlier run");
+    execute()
+        .ends(0, "Fetching all replicas", "is carried out", "Proven for 2 keys of foo-0")
+        .never(QUESTION);
+    execute().ends(0, "Comparing", "are consistent").never("Step 1").never("Step 3");
     assertEquals(ALL_CHANGES, cluster.changes);
     assertEquals(before, cluster.state());
   }
@@ -149,7 +151,7 @@ class PlanScriptTest {
   @Test
   void nothingIsRebuiltAfterABackupThatFailed() throws Exception {
     cluster.refusals.put("logdiff collect", new Answer(2, "broker 3 is down\n", ""));
-    execute().ends(1, "broker 3 is down", "Are copies of all these replicas saved?");
+    execute().ends(1, "broker 3 is down", "no replica is rebuilt without a backup");
     assertEquals(ALL_CHANGES.subList(0, 3), cluster.changes);
   }
 
@@ -186,8 +188,14 @@ class PlanScriptTest {
         "second",
         Comparison.resultOf(EvidenceView.shared(), Reports.of(Compared.lostTombstone("bar")))
             .plan());
+    int calls = cluster.calls.size();
     tools.run("second", "", "--execute", SERVER).ends(0, "is carried out").never("still");
-    assertTrue(cluster.calls.stream().anyMatch(call -> call.contains("=bar-0 --partition=foo-0")));
+    for (String partition : List.of("bar-0", "foo-0")) {
+      assertTrue(
+          cluster.calls.stream()
+              .skip(calls)
+              .anyMatch(call -> call.matches("logdiff compare.*=" + partition + ".*")));
+    }
     assertEquals(before, cluster.state());
   }
 
@@ -412,6 +420,7 @@ class PlanScriptTest {
     cluster.refusals.clear();
     execute().ends(1, "Start broker 2 now", "until broker 2 is in the ISR").never(QUESTION);
     foo.isr.add(2);
+    foo.copiedLeaders.add(1);
     execute().ends(0, "is carried out").never(QUESTION);
   }
 
@@ -545,7 +554,9 @@ class PlanScriptTest {
                         "foo", 9, 0, Compared.lostTombstone("foo").findings(), id -> id == 2)))
             .plan());
     cluster.refusals.put("logdiff collect", Answer.failed("disk full"));
-    answering("yes\n".repeat(4)).ends(1, "is not approved").never("out of the replicas");
+    answering("yes\n".repeat(4))
+        .ends(1, "can neither look at it nor prove")
+        .never("out of the replicas");
     cluster.refusals.clear();
     execute().ends(1, "broker 2 is saved in", "out of the replicas", "Have you done it?");
   }
@@ -652,7 +663,7 @@ class PlanScriptTest {
     foo.isr.add(2);
     String said = execute().ends(0).said();
 
-    Path log = Path.of(said.replaceFirst("(?s).*The log of this run is in (.*)\\.\n", "$1"));
+    Path log = Path.of(said.replaceFirst("(?s).*The log of this run is in (\\S*)\\.\n.*", "$1"));
     List<String> lines = Files.readAllLines(log);
     assertTrue(
         lines.stream().allMatch(line -> line.matches("\\d{4}-\\d\\d-\\d\\dT\\S+Z [a-z ]+: .*")),

@@ -64,10 +64,7 @@ class StalePlanTest {
     String before = incident.cluster.state();
     execute("first", "").ends(0, "is carried out").never("shows no fault");
 
-    execute("second", "")
-        .ends(0, "The plan had 22 keys", "shows no fault on broker 2 in foo-0")
-        .never("Type ")
-        .never("To undo");
+    execute("second", "").ends(0, "Nothing is left to repair").never("Type ").never("To undo");
 
     assertEquals(1, rebuilds());
     assertEquals(before, incident.cluster.state());
@@ -173,7 +170,7 @@ class StalePlanTest {
     execute("second", "approve\n").ends(0, "is carried out");
     assertEquals(2, rebuilds());
     assertTrue(
-        Files.readString(host.file("second/repair.log"))
+        Files.readString(host.folder().resolve("repair.log"))
             .contains(" approval: the rebuild on broker 2"));
   }
 
@@ -188,7 +185,7 @@ class StalePlanTest {
     String before = incident.cluster.state();
     execute("first", "").ends(0, "is carried out").never("to approve");
 
-    execute("second", "").ends(0, "shows no fault on broker 2 in foo-0").never("Type ");
+    execute("second", "").ends(0, "Nothing is left to repair").never("Type ");
 
     assertEquals(1, rebuilds());
     assertEquals(before, incident.cluster.state());

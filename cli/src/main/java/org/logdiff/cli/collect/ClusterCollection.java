@@ -43,11 +43,13 @@ public final class ClusterCollection {
   private final Console console;
   private final CollectRequest request;
   private final Path target;
+  private final ForRepair forRepair;
 
   /**
    * @param request without directories
    */
-  public ClusterCollection(Console console, CollectRequest request, Path target) {
+  ClusterCollection(Console console, CollectRequest request, Path target, ForRepair forRepair) {
+    this.forRepair = forRepair;
     this.console = console;
     this.request = request;
     this.target = target;
@@ -105,8 +107,14 @@ public final class ClusterCollection {
 
   private void whole(FetchedEvidence evidence, Path place) throws IOException {
     evidence.showing(() -> {
-      evidence.fetch().run();
-      Confirmation.run(console.view(), evidence.fetch(), comparison());
+      if (!forRepair.firstOffsets().isEmpty()) {
+        evidence.fetch().runFrom(forRepair.firstOffsets());
+      } else {
+        evidence.fetch().run();
+      }
+      if (forRepair.needsSecondRead()) {
+        Confirmation.run(console.view(), evidence.fetch(), comparison());
+      }
       return null;
     });
     tellOfTieredOffsets(evidence.fetch());

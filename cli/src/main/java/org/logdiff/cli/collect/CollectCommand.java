@@ -104,6 +104,7 @@ public final class CollectCommand extends ConsoleCommand {
       description = "Record the SHA-256 of the original files. Reads them once more.")
   private boolean withSha256;
 
+  @Mixin private ForRepair forRepair;
   @Mixin private ConfigOption config;
   @Mixin private BrokerLogsOption brokerLogs;
   @Mixin private ThreadsOption capacity;
@@ -182,7 +183,7 @@ public final class CollectCommand extends ConsoleCommand {
           "--whole keeps the real keys and values, so it cannot be combined with --redact");
     }
     try {
-      return new ClusterCollection(console, request, Path.of(to))
+      return new ClusterCollection(console, request, Path.of(to), forRepair)
           .run(spec.commandLine(), cluster, isWhole);
 
     } catch (InvalidPathException e) {

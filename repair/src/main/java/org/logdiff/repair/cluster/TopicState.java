@@ -24,6 +24,15 @@ public record TopicState(
     return Integer.parseInt(settings.getOrDefault("min.insync.replicas", "1"));
   }
 
+  public boolean isCompacted() {
+    return settings.getOrDefault("cleanup.policy", "").contains("compact");
+  }
+
+  /** Whether retention and DeleteRecords can move its log start offsets. */
+  public boolean mayExpire() {
+    return settings.getOrDefault("cleanup.policy", "delete").contains("delete");
+  }
+
   public boolean isPaused() {
     return CompactionPause.isPause(
         CompactionPause.MIN_LAG, settings.getOrDefault(CompactionPause.MIN_LAG, "0"));

@@ -91,13 +91,13 @@ public final class KeyGate {
   /**
    * Nothing is stored before the end, so a refused answer changes nothing.
    *
-   * @param fetched what {@code collect --whole} has just fetched
+   * @param fetched the replicas as they are now
    * @return empty if the writes are only offered
    * @throws FreshCopies.Needed if nothing is fetched, and the change rests on the present logs
    * @throws Refusal if a file or an answer cannot be used
    */
   public Optional<Passage> decide(
-      EvidenceView view, Selection selection, Question question, Optional<Path> fetched)
+      EvidenceView view, Selection selection, Question question, Optional<Copies> fetched)
       throws IOException {
     if (fetched.isEmpty()
         && (!question.answers().isEmpty()
@@ -106,11 +106,7 @@ public final class KeyGate {
       throw new FreshCopies.Needed(); // the gate would ask, after several passes over the keys
     }
     try {
-      return pass(
-          view,
-          selection,
-          question,
-          fetched.isEmpty() ? Optional.empty() : Optional.of(FreshCopies.in(view, fetched.get())));
+      return pass(view, selection, question, fetched);
     } catch (Gate.MissingJournal e) {
       throw new Refusal(
           List.of(

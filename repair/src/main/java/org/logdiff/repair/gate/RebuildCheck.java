@@ -5,8 +5,6 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,28 +13,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
-import org.logdiff.analysis.Comparison;
-import org.logdiff.analysis.ComparisonRequest;
-import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.advice.repair.AnswerStore;
 import org.logdiff.analysis.advice.repair.Decisions;
 import org.logdiff.analysis.advice.repair.Gate;
 import org.logdiff.analysis.advice.repair.Rebuild;
-import org.logdiff.analysis.advice.repair.RebuildNeed;
 import org.logdiff.analysis.advice.repair.RepairScope;
 import org.logdiff.analysis.advice.repair.Ruling;
 import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.analysis.advice.repair.ScopedPartition;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.report.ComparisonReport;
-import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.compare.script.PlanFields;
 import org.logdiff.cli.compare.script.RepairPlan;
 import org.logdiff.cli.decide.SavedFile;
-import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.key.history.DisputedKeysFile;
 import org.logdiff.repair.cluster.PartitionState;
 import org.logdiff.repair.cluster.TopicState;
@@ -51,34 +42,8 @@ import org.logdiff.repair.cluster.TopicState;
 public record RebuildCheck(
     DisputedKeysFile keysFile,
     Map<TopicPartition, RepairPlan.Reason> planned,
-    Map<String, TopicState> present) {
-
-  /** By partition. One whose backup lacks the replica or all its sources is left out. */
-  public Map<String, RebuildNeed> needs(List<Rebuild> rebuilds) {
-    Map<String, RebuildNeed> needs = new HashMap<>();
-    // One comparison for each backup, because each reads the coordinators' logs.
-    rebuilds.stream()
-        .filter(each -> each.showsChange(each.backup().keySet()))
-        .collect(Collectors.groupingBy(RebuildCheck::logDirsOfBackup))
-        .forEach((logDirs, alike) -> {
-          Map<String, Rebuild> byName =
-              alike.stream().collect(Collectors.toMap(Rebuild::partition, each -> each));
-          Result<ComparisonReport> result = compare(byName.keySet(), logDirs);
-          byName.keySet().forEach(name -> needs.put(name, RebuildNeed.UNSEEN));
-          for (PartitionReport report : result.report().partitions()) {
-            String name = report.partition();
-            needs.computeIfPresent(
-                name,
-                (_, _) ->
-                    RebuildNeed.of(
-                        byName.get(name),
-                        result.partition(name).assessment(),
-                        report.verdict(),
-                        reasonOf(name).filter(RepairPlan.Reason::showInFetch).isPresent()));
-          }
-        });
-    return needs;
-  }
+    Map<String, TopicState> present,
+    long memoryBytes) {
 
   /**
    * @param file gets the saved keys
@@ -108,9 +73,11 @@ public record RebuildCheck(
         reason
             .flatMap(each -> rebuild.copiesToCompare(evidenceOnThisHost(each)))
             .map(copies ->
-                compare(
+                FreshCopies.compare(
+                    keysFile.view(),
                     List.of(name),
-                    copies.equals(rebuild.backup()) ? logDirsOfBackup(rebuild) : copies.values()));
+                    copies.equals(rebuild.backup()) ? logDirsOfBackup(rebuild) : copies.values(),
+                    memoryBytes));
     Optional<Assessment> compared =
         result.stream()
             .flatMap(each -> each.partitions().stream())
@@ -174,15 +141,6 @@ public record RebuildCheck(
   /** The log dirs of a backup have the coordinators' logs too. */
   private static List<Path> logDirsOfBackup(Rebuild rebuild) {
     return rebuild.backup().values().stream().map(Path::getParent).toList();
-  }
-
-  private Result<ComparisonReport> compare(Collection<String> partitions, Collection<Path> copies) {
-    ComparisonRequest.Builder request = ComparisonRequest.builder();
-    partitions.forEach(request::partition);
-    copies.forEach(request::broker);
-    LossOptions losses = ScratchFile.forLosses(false).postponing(LossOptions.Work.ANSWERS);
-    return Comparison.result(
-        keysFile.view(), request.build().withItemized(false).withLosses(losses), Progress.NONE);
   }
 
   /** Other copies may have taken the place of those that the plan was made from. */

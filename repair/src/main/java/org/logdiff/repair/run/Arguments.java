@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.cli.compare.script.RepairPlan;
+import org.logdiff.cli.option.MemoryBudget;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,6 +25,7 @@ public final class Arguments {
         --execute                  carries out the plan, or goes on with it
         --restore                  gives up, and undoes the pause, the throttle and the moves of leaders
         --throttle RATE            limits a rebuild to so many bytes per second, as in 50M
+        --memory SIZE              for the tables of keys, as logdiff takes it
         --decisions [TOPIC=]FILE   the filled table, or a list of the keys that exist; may be repeated
         --approve CODE             approves the change that an earlier run has shown
         --write-keys SAVED_VALUES  only decides, writes and verifies the keys of that file
@@ -46,6 +48,9 @@ public final class Arguments {
 
   @Option(names = "--throttle")
   private String rate;
+
+  @Option(names = "--memory", converter = MemoryBudget.class)
+  private Long memoryBytes;
 
   @Option(names = "--decisions")
   private List<String> answers = new ArrayList<>();
@@ -152,6 +157,15 @@ public final class Arguments {
     }
     long unit = 1L << (10 * List.of("", "K", "M", "G").indexOf(parts.group(2)));
     return OptionalLong.of(Math.min(Long.parseLong(parts.group(1)), Long.MAX_VALUE / unit) * unit);
+  }
+
+  /** In bytes. Empty if logdiff is to choose. */
+  public Optional<Long> memory() {
+    return Optional.ofNullable(memoryBytes);
+  }
+
+  public long memoryBytes() {
+    return memory().orElseGet(() -> new MemoryBudget().convert(MemoryBudget.AUTO));
   }
 
   public List<String> answers() {

@@ -79,7 +79,7 @@ public abstract class DirectCommand {
     log.add("cluster", cluster.id());
     try {
       DurableFiles.createDirectories(directory);
-      log.writeTo(directory.resolve("repair.log"));
+      log.writeTo(directory.resolve(RepairLog.NAME));
     } catch (IOException e) {
       throw new Stop(
           "%s cannot be written (%s). Set STATE_DIR to a directory that can."

@@ -38,15 +38,26 @@ public record Logdiff(Run run) {
   }
 
   /** The words of a command that fetches whole copies of all replicas. */
-  public List<String> fetching(Collection<TopicPartition> partitions, Path directory) {
+  public List<String> fetching(
+      Collection<TopicPartition> partitions, Path directory, List<String> options) {
     List<String> words = new ArrayList<>(List.of("collect", "--whole"));
     words.addAll(selection(partitions));
+    words.addAll(options);
     words.addAll(List.of("--to", directory.toString()));
     return onCluster(words);
   }
 
+  /** The first words of a comparison of these partitions. */
+  public List<String> comparing(Collection<TopicPartition> partitions) {
+    List<String> words = new ArrayList<>(List.of("compare"));
+    words.addAll(selection(partitions));
+    run.arguments.memory().ifPresent(size -> words.add("--memory=" + size));
+    return words;
+  }
+
   /** Shows the command's output and its progress, and returns its exit status. */
   public int show(List<String> words) {
+    run.operator.announce();
     int status =
         run.outside.logdiff(run.console.within(Quoted::new, run.console.interruption()), words);
     run.log.add("logdiff", words.getFirst() + " has ended with status " + status);
@@ -55,6 +66,7 @@ public record Logdiff(Run run) {
 
   /** Shows only the command's progress and complaints. */
   public Said showProgress(List<String> words) {
+    run.operator.announce();
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     return said(run.outside.logdiff(run.console.into(said, "its output"), words), said);
   }

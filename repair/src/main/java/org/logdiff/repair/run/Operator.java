@@ -27,6 +27,8 @@ public final class Operator {
   private final Set<String> refusals = new LinkedHashSet<>();
 
   private Optional<String> step = Optional.empty();
+  private Optional<String> heading = Optional.empty();
+  private Optional<String> lastLine = Optional.empty();
   private int omissions;
 
   /**
@@ -44,12 +46,14 @@ public final class Operator {
   }
 
   public void say(String line) {
+    announce();
     console.out().println(console.printable().text(line));
     console.out().flush();
   }
 
   /** The same on standard error. */
   public void warn(String line) {
+    announce();
     console.advise(line);
   }
 
@@ -58,15 +62,35 @@ public final class Operator {
     text.lines().forEach(line -> say("  " + line));
   }
 
-  public void begin(String number, String title) {
+  /** The heading waits for the step's first line, so a step that has nothing to do has none. */
+  public synchronized void begin(String number, String title) {
     step = Optional.of(number);
-    say("");
-    say("Step " + number + ": " + title);
-    log.add("step", number + ". " + title);
+    heading = Optional.of(number + ": " + title);
   }
 
-  public void endSteps() {
+  /** Prints the heading of the present step, unless that is done. */
+  public synchronized void announce() {
+    Optional<String> due = heading;
+    heading = Optional.empty();
+    due.ifPresent(text -> {
+      say("");
+      say("Step " + text);
+      log.add("step", text.replaceFirst(":", "."));
+    });
+  }
+
+  public synchronized void endSteps() {
     step = Optional.empty();
+    heading = Optional.empty();
+  }
+
+  /** Keeps a line for the very end of the run. */
+  public void endWith(String line) {
+    lastLine = Optional.of(line);
+  }
+
+  public void sayLastLine() {
+    lastLine.ifPresent(this::say);
   }
 
   /** The answer is empty if the input has ended. */

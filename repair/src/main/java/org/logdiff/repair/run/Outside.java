@@ -1,5 +1,6 @@
 package org.logdiff.repair.run;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,9 @@ public interface Outside {
   int logdiff(Console console, List<String> arguments);
 
   Output kubectl(List<String> arguments) throws IOException;
+
+  /** Runs a task in the background, more often than a broker can restart, until it is closed. */
+  Closeable watch(Runnable look);
 
   /** Of a clock that only shows how much time has passed. */
   long elapsedMs();

@@ -17,6 +17,7 @@ import org.logdiff.live.file.DurableFiles;
  * before the change that it announces. It has neither values nor credentials.
  */
 public final class RepairLog {
+  static final String NAME = "repair.log";
   private static final Printable ONE_LINE = new Printable(true);
 
   private final List<String> early = new ArrayList<>();

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.cli.compare.script.RepairPlan;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.OutputFile;
+import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.live.file.DurableFiles;
 import org.logdiff.repair.cluster.Cluster;
 import org.logdiff.repair.writer.KeyWriter;
@@ -32,6 +34,9 @@ public final class Run implements Closeable {
   public final Picture picture = new Picture(this);
   public final Changes changes = new Changes(this);
 
+  public final IsrWatch isrs = new IsrWatch(this);
+  public final RepairFolder folder;
+  private final List<Path> temporary = new ArrayList<>();
   private Cluster cluster;
   private State state;
   private PlanNotes notes;
@@ -46,6 +51,7 @@ public final class Run implements Closeable {
     this.console = console;
     this.outside = outside;
     plan = file.plan();
+    folder = new RepairFolder(this);
     operator = new Operator(console, log, arguments.acts());
     waits = new Waits(operator, outside, variables.longWait());
     use(new State(Files.createDirectory(work("no-state"))));
@@ -92,11 +98,27 @@ public final class Run implements Closeable {
     State opened = acts() ? new State(kept) : State.copyOf(kept, work("state"));
     opened.takeOver(cluster.id(), kept);
     use(opened);
+    folder.choose();
     if (acts()) {
-      log.writeTo(kept.resolve("repair.log"));
+      openLog(kept);
     }
     state.rebuild.lines().forEach(line -> picture.expect(line.topic(), line.field(2)));
     picture.include(state.topics.topics());
+  }
+
+  /** A script that only writes tombstones keeps its notes with its other files. */
+  public void openOwnState() throws IOException {
+    use(new State(DurableFiles.createPrivateDirectory(folder.create().resolve("state"))));
+    log.writeTo(folder.path().resolve(RepairLog.NAME));
+  }
+
+  /** A full or read-only disk must not keep a run from undoing its changes. */
+  private void openLog(Path stateDirectory) throws IOException {
+    try {
+      log.writeTo(folder.create().resolve(RepairLog.NAME));
+    } catch (IOException | Stop _) {
+      log.writeTo(stateDirectory.resolve(RepairLog.NAME));
+    }
   }
 
   public String hostName() {
@@ -105,6 +127,7 @@ public final class Run implements Closeable {
 
   /** Notes the partitions of this plan, before its first change. */
   public void rememberRepair() throws IOException {
+    folder.claim(plan.origin().topicIds().keySet());
     state.topics.remember(
         1,
         plan.origin().topicIds().keySet().stream()
@@ -151,11 +174,10 @@ public final class Run implements Closeable {
     return file.work().resolve(name);
   }
 
-  public Path backupDirectory() {
-    return variables
-        .get("BACKUP_DIR")
-        .map(directory -> Path.of(directory).toAbsolutePath().normalize())
-        .orElse(file.path().getParent());
+  /** Has a directory removed when the run ends. */
+  public Path removedAtEnd(Path directory) {
+    temporary.add(directory);
+    return directory;
   }
 
   /** The writer, with the journal in which it notes its records. */
@@ -185,6 +207,8 @@ public final class Run implements Closeable {
 
   @Override
   public void close() throws IOException {
+    isrs.close();
+    temporary.forEach(TemporaryFiles::remove);
     if (cluster != null) {
       cluster.close();
     }

@@ -55,6 +55,14 @@ public final class State {
   /** TOPIC PARTITION TOPIC_ID BROKER SOURCES REPLICAS DONE_ROW, while a broker is taken out. */
   public final Notes rebuild;
 
+  /**
+   * TOPIC PARTITION SOURCES PAUSED|LIFTED BACKUP, for what the replicas must be proven to serve.
+   */
+  public final Notes unproven;
+
+  /** TOPIC FOLDER PLAN_ID, of the round that has made the topic's first change. */
+  public final Notes folders;
+
   private final Notes cluster;
 
   State(Path directory) throws IOException {
@@ -70,6 +78,8 @@ public final class State {
     values = notes("values", "\\S+ \\d+ \\d+ .+");
     journals = notes("journals", ANY);
     rebuild = notes("rebuild", PARTITION + " \\S+ \\d{1,9}" + IDS + IDS + " .+");
+    unproven = notes("unproven", PARTITION + IDS + " \\w+ .+");
+    folders = notes("folders", "\\S+ [\\w.-]+ \\S+");
     cluster = notes("cluster", "\\S+");
   }
 
@@ -111,7 +121,7 @@ public final class State {
             .filter(line -> !present.get(line.topic()).id().equals(line.field(1)))
             .map(Notes.Line::topic)
             .toList();
-    for (Notes each : List.of(repairing, order, replicas, paused, topics)) {
+    for (Notes each : List.of(repairing, order, replicas, paused, unproven, folders, topics)) {
       each.forgetTopics(recreated);
     }
   }

@@ -2,16 +2,15 @@ package org.logdiff.repair.step;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.commons.io.file.PathUtils;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.compare.script.Step;
-import org.logdiff.cli.file.OutputFile;
-import org.logdiff.cli.file.TemporaryFiles;
+import org.logdiff.cli.compare.script.Task;
 import org.logdiff.repair.run.Lists;
 import org.logdiff.repair.run.Logdiff;
 import org.logdiff.repair.run.Run;
@@ -26,37 +25,34 @@ final class Backups {
   private final Pause pause;
   private final Logdiff logdiff;
 
-  /** Whole or not, the newest first. */
-  private final List<Path> ofThisRun = new ArrayList<>();
-
+  private final Fetches fetches;
   private Optional<Path> lastWhole = Optional.empty();
   private List<TopicPartition> inLastWhole = List.of();
   private boolean areCopiesSaved;
 
-  /** Works on copies that are removed afterwards. */
-  interface Use<T> {
-    T of(Path copies, boolean areWhole) throws IOException;
-  }
-
-  Backups(Run run, Pause pause) {
+  Backups(Run run, Pause pause, Fetches fetches) {
     this.run = run;
     this.pause = pause;
+    this.fetches = fetches;
     logdiff = new Logdiff(run);
   }
 
-  /** Fetches whole copies of all replicas. Empty unless it got all. */
-  Optional<Path> backUp(List<TopicPartition> partitions) throws IOException {
-    Path backup = newDirectory(BACKUP);
+  /** Fetches whole copies of all replicas into the repair's folder. A dry run keeps none. */
+  Fetches.Fetched backUp(List<TopicPartition> partitions) throws IOException {
+    Path backup =
+        run.acts()
+            ? run.folder.newDirectory(BACKUP)
+            : run.removedAtEnd(run.folder.newDirectory("dry-run"));
     run.operator.say("Fetching all replicas into " + backup + ".");
-    run.notes().markDone(BACKUP + " " + backup);
-    ofThisRun.addFirst(backup);
-    if (logdiff.show(logdiff.fetching(partitions, backup)) != 0) {
-      return Optional.empty();
+    Fetches.Fetched fetched = fetches.into(backup, partitions);
+    if (fetched.isWhole()) {
+      run.log.add(BACKUP, Lists.names(partitions) + " in " + backup);
+      lastWhole = Optional.of(backup);
+      inLastWhole = partitions;
+    } else if (PathUtils.isEmptyDirectory(backup)) {
+      Files.delete(backup);
     }
-    run.log.add(BACKUP, Lists.names(partitions) + " in " + backup);
-    lastWhole = Optional.of(backup);
-    inLastWhole = partitions;
-    return lastWhole;
+    return fetched;
   }
 
   /** The backup that this run has made of all these partitions. */
@@ -64,62 +60,45 @@ final class Backups {
     return lastWhole.filter(any -> Set.copyOf(inLastWhole).containsAll(partitions));
   }
 
-  /** Those of all runs of this plan, the newest first. */
-  List<Path> ofThisPlan() {
-    return run.notes().noted(BACKUP).reversed().stream().map(line -> Path.of(line.text())).toList();
-  }
-
-  boolean isOfThisRun(Path backup) {
-    return ofThisRun.contains(backup);
-  }
-
   /** Whether the operator or a step of this run has said that the replicas are saved. */
   boolean areCopiesSaved() {
     return areCopiesSaved;
   }
 
-  private Path newDirectory(String name) throws IOException {
-    try {
-      return Files.createTempDirectory(run.backupDirectory(), name + ".");
-    } catch (IOException e) {
-      throw new Stop(
-          "no backup can be made in %s (%s). Set BACKUP_DIR to a directory with room for all replicas."
-              .formatted(
-                  run.backupDirectory(),
-                  e instanceof NoSuchFileException ? "it does not exist" : OutputFile.reason(e)));
-    }
-  }
-
-  <T> T withFreshCopies(List<TopicPartition> partitions, Use<T> use) throws IOException {
-    Path copies = TemporaryFiles.directory(run.backupDirectory());
-    try {
-      Path fetched = copies.resolve("copies");
-      Logdiff.Said said = logdiff.showProgress(logdiff.fetching(partitions, fetched));
-      if (said.status() != 0) {
-        said.lines().forEach(run.operator::warn);
-      }
-      return use.of(Files.createDirectories(fetched), said.status() == 0);
-    } finally {
-      TemporaryFiles.remove(copies);
-    }
-  }
-
-  void saveCopies(Step step) throws IOException {
+  void saveCopies(Step step, Look look) throws IOException {
     pause.check();
     if (step.partitions().isEmpty()) {
       run.operator.show(step.text());
     } else if (!run.acts()) {
       run.operator.say(
-          "It would fetch all replicas of %s into a new directory in %s (BACKUP_DIR)."
-              .formatted(Lists.names(step.partitions()), run.backupDirectory()));
+          "It would fetch all replicas of %s into %s (BACKUP_DIR moves that folder), and go on only if they still differ as the plan has seen."
+              .formatted(Lists.names(step.partitions()), run.folder.path()));
       areCopiesSaved = true;
-    } else if (backUp(step.partitions()).isPresent()) {
+    } else if (look.wholeBackupOf(step.partitions()).isPresent()) {
       run.notes().markDone(SAVED);
     } else {
+      checkCanLook(step, look);
       run.operator.say("logdiff could not fetch every replica. Save the others by hand:");
       run.operator.show(step.text());
     }
     checkCopiesSaved();
+  }
+
+  /** A copy by hand is a save, but a reassignment also needs a look. */
+  private void checkCanLook(Step step, Look look) {
+    List<TopicPartition> unseen =
+        run.plan.steps().stream()
+            .filter(each -> each.task() == Task.REBUILD_BY_REASSIGNMENT)
+            .flatMap(each -> each.targets().stream())
+            .filter(each ->
+                step.partitions().contains(each) && look.of(each).sight().brokers().isEmpty())
+            .distinct()
+            .toList();
+    if (!unseen.isEmpty()) {
+      throw new Stop(
+          "logdiff could not fetch %s, and no replica is rebuilt without a backup. Run this again when the cause above is gone. BACKUP_DIR names another disk."
+              .formatted(Lists.names(unseen)));
+    }
   }
 
   void checkCopiesSaved() throws IOException {
@@ -147,11 +126,11 @@ final class Backups {
   private void export(String name, List<String> command, Step step) throws IOException {
     if (!run.acts()) {
       run.operator.say(
-          "It would save them with logdiff export, in a new directory in %s (BACKUP_DIR)."
-              .formatted(run.backupDirectory()));
+          "It would save them with logdiff export, in a new directory in %s."
+              .formatted(run.folder.path()));
       return;
     }
-    Path directory = newDirectory(name);
+    Path directory = run.folder.newDirectory(name);
     List<String> words = new ArrayList<>(command);
     words.addAll(step.exportOptions());
     words.addAll(List.of("--out", directory + "/"));
@@ -167,15 +146,14 @@ final class Backups {
   }
 
   /** Exports the latest values of one broker's replicas from the backup. */
-  void saveValues(Step step) throws IOException {
+  void saveValues(Step step, Look look) throws IOException {
     if (!run.acts()) {
       run.operator.say(
           "It would export the values of %s on broker %s into the backup."
               .formatted(Lists.names(step.partitions()), step.broker()));
       return;
     }
-    Optional<Path> made = having(step.partitions());
-    Optional<Path> backup = made.isPresent() ? made : backUp(step.partitions());
+    Optional<Path> backup = look.wholeBackupOf(step.partitions());
     for (TopicPartition partition : step.partitions()) {
       if (backup.isEmpty() || !exportValues(backup.get(), partition, step.broker())) {
         run.operator.say(

@@ -70,6 +70,7 @@ record ByHand(Run run, Pause pause, Routing routing, RebuildGate gate, Postponem
       if (needed.isEmpty()) {
         return;
       }
+      gate.release(step.broker(), needed);
       needed.forEach((partition, copying) -> {
         if (!copying.sources().isEmpty()) {
           run.operator.say(

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.logdiff.analysis.advice.plan.NeededFact;
 import org.logdiff.analysis.advice.repair.BadInput;
 import org.logdiff.analysis.evidence.words.PosixShell;
@@ -26,6 +27,7 @@ import org.logdiff.cli.compare.script.Step;
 import org.logdiff.cli.row.Row;
 import org.logdiff.cli.row.RowReader;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.repair.cluster.ClusterFailure;
 import org.logdiff.repair.gate.FreshCopies;
 import org.logdiff.repair.gate.TombstoneCheck;
 import org.logdiff.repair.run.Lists;
@@ -37,13 +39,15 @@ import org.logdiff.repair.writer.KeyWriter;
 final class Deletion {
   private final Run run;
   private final Backups backups;
+  private final Pause pause;
   private final Path journal;
   private final boolean isOfCandidates;
 
   /** What the checks have shown. No candidate is deleted without the facts that it needs. */
   private final Set<NeededFact> facts = EnumSet.noneOf(NeededFact.class);
 
-  Deletion(Run run, Backups backups, Path journal) {
+  Deletion(Run run, Backups backups, Pause pause, Path journal) {
+    this.pause = pause;
     this.run = run;
     this.backups = backups;
     this.journal = journal;
@@ -55,7 +59,7 @@ final class Deletion {
   }
 
   /** The step of a plan. */
-  static void step(Run run, Backups backups, Pause pause, Step step) throws IOException {
+  static void step(Run run, Backups backups, Look look, Pause pause, Step step) throws IOException {
     Path rows = run.work("rows-of-step");
     Set<TopicPartition> partitions = Set.copyOf(step.partitions());
     long keys = 0;
@@ -72,9 +76,17 @@ final class Deletion {
     run.operator.confirm(
         "Kafka has no conditional write. Are the producers of these keys stopped?");
     pause.check();
-    Path journal = run.backupDirectory().resolve("tombstones." + run.notes().planId() + ".journal");
-    run.state().rememberJournal(journal);
-    new Deletion(run, backups, journal).write(rows);
+    look.at(step.partitions());
+    new Deletion(run, backups, pause, journalOfPlan(run)).write(rows);
+  }
+
+  /** An interrupted run of an earlier release has its journal outside the repair's folder. */
+  private static Path journalOfPlan(Run run) {
+    String name = "tombstones." + run.notes().planId() + ".journal";
+    return run.state().allJournals().stream()
+        .filter(each -> each.endsWith(name))
+        .findFirst()
+        .orElse(run.folder.path().resolve(name));
   }
 
   /**
@@ -112,12 +124,30 @@ final class Deletion {
     if (Files.size(run.work("released")) > 0) {
       showWayBack(backup.orElseThrow()); // before the writes, which a kill can interrupt
     }
+    pauseIfAllowed(Lists.topics(partitions));
+    run.state().rememberJournal(journal);
     KeyWrites.writeRows(run, journal, run.work("released"), KeyWriter.TOMBSTONES_JOB);
     if (isOfCandidates && run.writer(journal).countNewValues(watched, searched) > 0) {
       throw new Stop(
           "a producer wrote these keys while the tombstones were written. The topic has their new values, but a store that is filled from all partitions may have lost them. Have the application write them again.");
     }
     return partitions;
+  }
+
+  /** The tombstones are also the repair for a cluster that lets nobody change a setting. */
+  private void pauseIfAllowed(List<String> topics) throws IOException {
+    try {
+      pause.extendTo(
+          Lists.those(
+              topics,
+              topic ->
+                  run.picture.topics().get(topic).allowed().contains(AclOperation.ALTER_CONFIGS)));
+    } catch (ClusterFailure e) {
+      if (!e.isRefusal()) {
+        throw e;
+      }
+      run.operator.warn("Compaction goes on while the tombstones are written: " + e.getMessage());
+    }
   }
 
   static List<TopicPartition> partitionsIn(Path rows) throws IOException {
@@ -131,8 +161,11 @@ final class Deletion {
   }
 
   private Path backUp(List<TopicPartition> partitions) throws IOException {
+    if (backups.having(partitions).isEmpty()) {
+      backups.backUp(partitions);
+    }
     return backups
-        .backUp(partitions)
+        .having(partitions)
         .orElseThrow(() -> new Stop("the backup is not complete, so no tombstone was written."));
   }
 

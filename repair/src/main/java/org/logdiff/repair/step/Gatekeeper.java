@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.analysis.advice.repair.Copies;
 import org.logdiff.analysis.advice.repair.RepairScope;
 import org.logdiff.analysis.advice.repair.Route;
 import org.logdiff.analysis.advice.repair.Ruling;
@@ -35,7 +36,7 @@ final class Gatekeeper {
 
   private final Run run;
   private final SavedValues values;
-  private final Backups backups;
+  private final Fetches fetches;
   private final Schemas schemas;
 
   /** The codes whose approval is in the log. */
@@ -59,10 +60,10 @@ final class Gatekeeper {
     }
   }
 
-  Gatekeeper(Run run, SavedValues values, Backups backups, Schemas schemas) {
+  Gatekeeper(Run run, SavedValues values, Fetches fetches, Schemas schemas) {
     this.run = run;
     this.values = values;
-    this.backups = backups;
+    this.fetches = fetches;
     this.schemas = schemas;
   }
 
@@ -157,11 +158,11 @@ final class Gatekeeper {
     try {
       return decide(question, Optional.empty());
     } catch (FreshCopies.Needed e) {
-      return backups.withFreshCopies(gated(), (copies, _) -> decide(question, Optional.of(copies)));
+      return fetches.withPresent(gated(), (copies, _) -> decide(question, Optional.of(copies)));
     }
   }
 
-  private Optional<Passage> decide(KeyGate.Question question, Optional<Path> copies)
+  private Optional<Passage> decide(KeyGate.Question question, Optional<Copies> copies)
       throws IOException {
     try (EvidenceView view = run.console.view().newRun()) {
       return gate().decide(view, selection(gated()), question, copies);
@@ -171,12 +172,12 @@ final class Gatekeeper {
   /** Whether each replica serves the written keys as they are decided. */
   boolean verify(List<TopicPartition> written, Map<String, Long> expiredOffsets)
       throws IOException {
-    return backups.withFreshCopies(
+    return fetches.withPresent(
         written,
         (copies, areWhole) -> {
-          try (EvidenceView view = run.console.view().newRun()) {
+          try {
             if (areWhole) {
-              gate().verify(selection(written), FreshCopies.in(view, copies), expiredOffsets);
+              gate().verify(selection(written), copies, expiredOffsets);
             }
             return areWhole;
           } catch (BadInput e) {

@@ -24,7 +24,8 @@ import org.logdiff.repair.run.Stop;
 import org.logdiff.repair.writer.KeyWriter;
 
 /** Writes the keys that the gate has released, and verifies them on all replicas. */
-record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
+record KeyWrites(
+    Run run, SavedValues values, Look look, Proof proof, Gatekeeper gate, Pause pause) {
   private static final String ARE_READERS_STOPPED =
       "Are they stopped, and will they start again only with empty state directories? A table without a changelog (topology.optimization) must be restored while a replica leads that did not have the deleted keys.";
 
@@ -40,6 +41,7 @@ record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
             values.file().orElseThrow().path()
                 + " is gone or has changed, so no key is written. Run this again.");
       }
+      expectProof();
       gate.ask();
     } else if (!run.acts() && gate.passage().filter(each -> !each.routes().isEmpty()).isEmpty()) {
       run.operator.say("It would write keys only where no replica has all that was decided.");
@@ -48,22 +50,42 @@ record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
     write(ARE_READERS_STOPPED);
   }
 
+  /** The written keys count as newer records, and all others must stay as a source has them. */
+  private void expectProof() throws IOException {
+    if (!run.acts() || run.notes().isDone(Verification.COMPARED)) {
+      return;
+    }
+    Passage passage = gate.passage().orElseThrow();
+    look.at(passage.written());
+    Map<TopicPartition, List<Integer>> sources = new LinkedHashMap<>();
+    for (TopicPartition partition : passage.written()) {
+      Set<Integer> routed = passage.routes().get(partition).route().sources();
+      sources.put(partition, Lists.those(look.of(partition).sight().brokers(), routed::contains));
+      if (sources.get(partition).isEmpty()) {
+        throw new Stop(
+            "the backup lacks the replicas of %s on the brokers %s, so no key is written. Run this again when logdiff can fetch them."
+                .formatted(partition, Lists.ids(routed)));
+      }
+    }
+    proof.expect(sources, look);
+  }
+
   /** Empty if there was no key to write. */
   private Optional<KeyWriter.Outcome> write(String aboutReaders) throws IOException {
     gate.approve();
     if (!gate.hasRowsToWrite()) {
-      run.operator.say("There is no key to write.");
       return Optional.empty();
     }
     Passage passage = gate.passage().orElseThrow();
     confirmReaders(run, passage.readers(), aboutReaders);
     run.picture.checkAllInSync(passage.written());
+    pause.extendTo(Lists.topics(passage.written()));
     pause.check();
     run.state().rememberJournal(gate.journal());
     KeyWriter.Outcome outcome =
         writeRows(run, gate.journal(), passage.rows(), values.file().orElseThrow().id());
     if (run.acts()) {
-      run.operator.say("Fetching all replicas, to verify the keys.");
+      run.operator.say("Verifying the keys on all replicas.");
       run.outside.sleep(FOLLOWER_LAG_MS);
       if (!gate.verify(passage.written(), outcome.expiredOffsets())) {
         throw new Stop(
@@ -112,6 +134,11 @@ record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
     if (offered.isEmpty()) {
       return;
     }
+    boolean hasNoKeys =
+        values.areSaved() && offered.stream().mapToLong(values.read().summary()::keysOf).sum() == 0;
+    if (hasNoKeys && !pause.isPausedElsewhere()) {
+      return;
+    }
     run.operator.show(step.text());
     if (!run.acts()) {
       run.operator.say("It would ask whether to do that, and go on in either case.");
@@ -123,19 +150,19 @@ record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
               + run.command(List.of("--write-keys", "FILE")));
       return;
     }
-    if (offered.stream().mapToLong(values.read().summary()::keysOf).sum() == 0) {
+    if (hasNoKeys) {
       run.operator.say(
-          pause.isPausedElsewhere()
-              ? "No key is written, because this run's backup shows none that differs. An earlier run may have removed the wrong replica before that. If consumers can have stored wrong data, take that run's file backup.*.disputed-values.jsonl, and not this run's empty one. This command writes its keys, and may first ask which of them should exist: "
-                  + run.command(List.of("--write-keys", "FILE"))
-              : "The replicas differed on no key, so there is none to write.");
+          "No key is written, because this run's backup shows none that differs. An earlier run may have removed the wrong replica before that. If consumers can have stored wrong data, take that run's file backup.disputed-values.jsonl, and not this run's empty one. This command writes its keys, and may first ask which of them should exist: "
+              + run.command(List.of("--write-keys", "FILE")));
       return;
     }
     gate.select(offered, KeyGate.Writes.ALL);
     gate.offer();
     if (run.operator.wantsOfferedWrites()) {
       gate.ask();
+      List<String> running = Lists.those(Lists.topics(offered), topic -> !pause.isPaused(topic));
       write("Have they restored their stores since the repair?");
+      pause.endAfterWrites(running);
     } else {
       run.operator.say(
           "These keys are not written. To write them later: " + commandFor(Lists.topics(offered)));
@@ -207,9 +234,18 @@ record KeyWrites(Run run, SavedValues values, Gatekeeper gate, Pause pause) {
         return;
       }
     }
-    Optional<KeyWriter.Outcome> outcome =
-        write(
-            "Have they restored their stores since the repair, or are they stopped until they do?");
+    Optional<KeyWriter.Outcome> outcome;
+    try {
+      outcome =
+          write(
+              "Have they restored their stores since the repair, or are they stopped until they do?");
+    } finally {
+      pause.endAfterWrites(
+          Lists.except(run.state().paused.topics(), run.state().repairing.topics()));
+    }
+    if (outcome.isEmpty()) {
+      run.operator.say("There is no key to write.");
+    }
     if (run.arguments.putBack().isPresent()
         && outcome
             .filter(each -> !each.hasSkipped() && each.expiredOffsets().isEmpty())

@@ -1,13 +1,14 @@
 package org.logdiff.repair.step;
 
 import java.io.IOException;
-import java.util.HashSet;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.repair.cluster.KafkaCluster;
 import org.logdiff.repair.run.Changes;
@@ -15,6 +16,7 @@ import org.logdiff.repair.run.Lists;
 import org.logdiff.repair.run.Notes;
 import org.logdiff.repair.run.Run;
 import org.logdiff.repair.run.Stop;
+import org.logdiff.repair.writer.KeyWriter;
 
 /** Pauses compaction as {@link CompactionPause} says, watches that pause, and ends it. */
 final class Pause {
@@ -24,23 +26,18 @@ final class Pause {
   /** The topics on whose pause the next steps rely. */
   private List<String> reliedOn = List.of();
 
-  /** Those that an earlier run had paused, and that this run has found without their pause. */
-  private final Set<String> lifted = new HashSet<>();
+  private final Proof proof;
 
   private boolean isPausedElsewhere;
 
-  Pause(Run run, Strimzi strimzi) {
+  Pause(Run run, Strimzi strimzi, Proof proof) {
+    this.proof = proof;
     this.run = run;
     this.strimzi = strimzi;
   }
 
   void relyOn(List<String> topics) {
     reliedOn = topics;
-  }
-
-  /** Whether a run on another host may have finished the repair since this plan's last run. */
-  boolean wasLifted(String topic) {
-    return lifted.contains(topic);
   }
 
   /** Whether this run has found a pause, or a rebuild, that its state directory does not know. */
@@ -79,7 +76,7 @@ final class Pause {
         explainEarlierPause(topic);
       } else if (run.acts()) {
         if (isNoted(topic)) {
-          lifted.add(topic);
+
           run.operator.say("  Something has lifted the pause of " + topic + ". It is set again.");
         }
         // The pause protects the partitions that the plan has not compared too.
@@ -102,6 +99,57 @@ final class Pause {
     reliedOn = topics;
   }
 
+  /** For a rebuild or a write in topics that no step has paused, or whose pause has ended. */
+  void extendTo(List<String> topics) throws IOException {
+    if (!run.acts()) {
+      return;
+    }
+    List<String> further =
+        Lists.those(
+            Lists.except(topics, reliedOn), topic -> run.picture.topics().get(topic).isCompacted());
+    if (further.isEmpty()) {
+      return;
+    }
+    run.picture.describe();
+    run.state()
+        .topics
+        .remember(
+            1,
+            further.stream()
+                .map(topic -> Notes.Line.of(topic, run.picture.topics().get(topic).id()))
+                .toList());
+    List<String> unpaused = Lists.those(further, topic -> !isPaused(topic));
+    if (!unpaused.isEmpty()) {
+      run.operator.say("Pausing compaction of " + String.join(", ", unpaused) + ".");
+      strimzi.annotate(unpaused);
+    }
+    for (String topic : unpaused) {
+      pause(topic);
+    }
+    reliedOn = Stream.concat(reliedOn.stream(), further.stream()).toList();
+  }
+
+  /** Ends the pauses that only a write has needed. A repair ends its own after the proof. */
+  void endAfterWrites(List<String> written) throws IOException {
+    List<String> topics =
+        Lists.those(written, topic -> isNoted(topic) && run.picture.topics().containsKey(topic));
+    if (run.acts() && !topics.isEmpty() && !isWriteOpen()) {
+      run.operator.say("Resuming compaction of " + String.join(", ", topics) + ".");
+      end(topics, Map.of());
+      strimzi.resume(topics);
+    }
+  }
+
+  /** A record of an open batch may hide a producer's record, which a cleaner would then remove. */
+  private boolean isWriteOpen() throws IOException {
+    for (Path journal : run.state().allJournals()) {
+      if (KeyWriter.hasOpenBatch(journal)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private void explainEarlierPause(String topic) {
     run.operator.say("  " + topic + ": compaction is paused already");
     if (!isNoted(topic)
@@ -117,6 +165,7 @@ final class Pause {
     Map<String, String> lags =
         CompactionPause.settings(run.picture.topics().get(topic).ownSettings());
     run.operator.say("  " + topic + ": " + Changes.inWords(lags, List.of()));
+    proof.noteLiftedPause(topic);
     run.state().paused.remember(1, List.of(Notes.Line.of(topic)));
     run.changes.configure(KafkaCluster.topic(topic), lags, List.of());
   }
@@ -163,6 +212,10 @@ final class Pause {
     if (topics.isEmpty()) {
       return;
     }
+    if (isWriteOpen()) {
+      throw new Stop(
+          "compaction stays paused until the interrupted write is finished. Run this again.");
+    }
     run.picture.lookUntil(() -> topics.stream().filter(this::isNoted).allMatch(this::isPaused));
     for (String topic : topics) {
       end(topic, isNoted(topic) ? Map.of() : lagsInEvidence.getOrDefault(topic, Map.of()));
@@ -184,9 +237,7 @@ final class Pause {
                 .ifPresentOrElse(earlier -> restored.put(name, earlier), () -> removed.add(name));
           }
         });
-    if (restored.isEmpty() && removed.isEmpty()) {
-      run.operator.say("  " + topic + ": there is no pause of logdiff to end");
-    } else {
+    if (!restored.isEmpty() || !removed.isEmpty()) {
       run.operator.say("  " + topic + ": " + Changes.inWords(restored, removed));
       run.changes.configure(KafkaCluster.topic(topic), restored, removed);
     }

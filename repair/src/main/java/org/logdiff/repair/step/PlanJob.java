@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.compare.script.Step;
 import org.logdiff.cli.compare.script.Task;
 import org.logdiff.repair.cluster.ClusterFailure;
@@ -43,6 +45,28 @@ final class PlanJob implements Job {
 
   private static final Set<Task> ONLY_SHOWN =
       EnumSet.of(Task.SHOW, Task.FOR_OWNERS, Task.FOR_OPERATOR);
+
+  /** What the steps before a look may do, so that the leadership can move behind them. */
+  private static final Set<Task> BEFORE_LOOK =
+      EnumSet.of(
+          Task.SHOW,
+          Task.PAUSE_RECONCILIATION,
+          Task.PAUSE_COMPACTION,
+          Task.SAVE_TRANSACTIONS,
+          Task.SAVE_TAILS,
+          Task.SAVE_COPIES);
+
+  /** These still have work if somebody else has repaired the replicas. */
+  private static final Set<Task> CLOSING =
+      EnumSet.of(
+          Task.COMPARE,
+          Task.RESUME_COMPACTION,
+          Task.RESTORE_PREFERRED_LEADERS,
+          Task.RESUME_RECONCILIATION,
+          Task.FOR_OWNERS,
+          Task.FOR_OPERATOR,
+          Task.FOR_NEXT_ROUND,
+          Task.ASK_QUESTION);
 
   private final Run run;
   private final Tasks tasks;
@@ -91,6 +115,7 @@ final class PlanJob implements Job {
     tasks.postponement.postponeForStoppedBrokers();
     doSteps();
     tasks.undoing.finishRounds();
+    tasks.verification.checkAgainIfReplicaReturned();
     end();
   }
 
@@ -133,10 +158,12 @@ final class PlanJob implements Job {
 
   private void doSteps() throws IOException {
     try {
-      for (Step step : run.plan.steps()) {
+      for (Step step : stepsInOrder()) {
         run.operator.begin(step.number(), step.title());
         doIfDue(step);
       }
+    } catch (Look.Outdated e) {
+      throw replan(e);
     } catch (Leadership.Refused e) {
       run.operator.warn(
           "The cluster refuses the reassignment, so the script undoes its changes: "
@@ -153,19 +180,78 @@ final class PlanJob implements Job {
     }
   }
 
+  /** An old plan pauses compaction and looks at the replicas before it moves the leadership. */
+  private List<Step> stepsInOrder() {
+    List<Step> steps = new ArrayList<>(run.plan.steps());
+    for (int i = 0; i + 1 < steps.size(); i++) {
+      if (BEFORE_LOOK.contains(steps.get(i + 1).task())
+          && steps.get(i).moves().keySet().stream()
+              .anyMatch(
+                  each -> run.picture.find(each).isPresent() && tasks.look.mustPrecedeMove(each))) {
+        Collections.swap(steps, i, i + 1);
+      }
+    }
+    return steps;
+  }
+
+  /**
+   * Undoes this plan's changes, and writes a new plan. A topic stays as it is if an earlier round
+   * relies on its pause, or a rebuild in it awaits its proof.
+   */
+  private Stop replan(Look.Outdated outdated) throws IOException {
+    run.operator.say(
+        "The replicas have changed since the plan was made. The plan has not seen this:");
+    outdated.reasons().forEach(run.operator::say);
+    run.operator.endSteps();
+    try {
+      tasks.undoing.undo(
+          Lists.except(run.folder.topicsBegunByPlan(), run.state().unproven.topics()));
+    } catch (Stop | ClusterFailure e) {
+      run.operator.leaveOut("undoing the changes, because " + e.getMessage());
+    }
+    List<TopicPartition> partitions =
+        Lists.those(
+            run.plan.steps().stream().flatMap(step -> step.targets().stream()).distinct().toList(),
+            each -> run.picture.find(each).isPresent());
+    Comparisons comparisons = new Comparisons(run);
+    return new Stop(
+        switch (comparisons.planNextRound(partitions, List.of())) {
+          case ERRORS ->
+              "the plan is out of date. The new plan is in %s: read it, and run it in the same way."
+                  .formatted(comparisons.nextScript());
+          case CONSISTENT ->
+              "the plan is out of date. The replicas are equal now, but may be equally wrong: have the topic's team check the values at the offsets above. The backup is in %s."
+                  .formatted(run.folder.path());
+          case OPEN -> "the plan is out of date. Compare again with --plan-script for a new one.";
+        });
+  }
+
+  /**
+   * Whether the look has found all replicas sound, before this plan or another host changed any.
+   */
+  private boolean isNothingLeft() {
+    List<TopicPartition> repaired = run.plan.rounds().repaired();
+    return !repaired.isEmpty()
+        && run.notes().rebuilt().isEmpty()
+        && run.notes().noted(Gatekeeper.ROUTE).isEmpty()
+        && !tasks.pause.isPausedElsewhere()
+        && repaired.stream().allMatch(tasks.look::isSound);
+  }
+
   private void doIfDue(Step planned) throws IOException {
     Task task = planned.task();
     boolean takesNewAnswers =
         (task == Task.DECIDE_KEYS || task == Task.FINISH_KEYS)
             && !run.arguments.answers().isEmpty();
     Optional<Step> step = tasks.postponement.without(planned);
-    if (run.notes().isDone(planned.number())) {
-      run.operator.say("Done in an earlier run.");
-    } else if (REPEATED.contains(task)
-        && run.notes().isDone(Verification.COMPARED)
-        && !takesNewAnswers) {
-      run.operator.say("No longer needed.");
-    } else if (step.isEmpty()) {
+    boolean isDone =
+        REPEATED.contains(task)
+            ? run.notes().isDone(Verification.COMPARED) && !takesNewAnswers
+            : run.notes().isDone(planned.number()) && task != Task.COMPARE;
+    if (isDone || (isNothingLeft() && !CLOSING.contains(task))) {
+      return;
+    }
+    if (step.isEmpty()) {
       run.operator.say(
           "Left out, because the repair of "
               + Lists.names(tasks.postponement.postponed())
@@ -199,6 +285,7 @@ final class PlanJob implements Job {
 
   private void showWithoutCluster(Step step) {
     run.operator.begin(step.number(), step.title());
+    run.operator.announce();
     run.operator.show(step.text());
     if (step.text().isEmpty()) {
       Stream.concat(step.topics().stream(), step.targets().stream())
@@ -221,6 +308,18 @@ final class PlanJob implements Job {
               ? "Nothing was changed. Add --execute to carry out the plan."
               : "Nothing was changed. A step above would stop, or be left out.");
       operator.repeatRefusals();
+      return;
+    }
+    tasks
+        .verification
+        .inWords()
+        .ifPresent(line -> {
+          run.log.add("proof", line);
+          operator.endWith(line);
+        });
+    if (isWhole && isNothingLeft()) {
+      operator.say(
+          "Nothing is left to repair: the replicas no longer show the plan's faults. Somebody may have carried out this plan already.");
     } else if (isWhole && !numbers(Task.FOR_OPERATOR).isEmpty()) {
       operator.say(
           "The plan is carried out only as far as the script can do that. These steps are left to you:%s%s."

@@ -22,6 +22,7 @@ import org.logdiff.repair.run.Stop;
 record Questions(
     Run run,
     SavedValues values,
+    Look look,
     Gatekeeper gate,
     Routing routing,
     Leadership leadership,
@@ -49,7 +50,11 @@ record Questions(
       values.checkUnchanged();
       return;
     }
-    gate.ask(answers, false);
+    if (!answers.isEmpty() && !run.notes().isDone(Verification.COMPARED)) {
+      look.at(step.partitions());
+    }
+    // An answer to a plan that somebody else has carried out is about no key.
+    gate.ask(values.read().keys().size() == 0 ? List.of() : answers, false);
     if (!gate.undecided().isEmpty()) {
       if (!run.acts() && !answers.isEmpty()) {
         throw new Stop("the answer leaves keys undecided.");
@@ -93,6 +98,7 @@ record Questions(
         return;
       } else {
         values.checkUnchanged();
+        look.at(gate.gated());
         gate.ask(List.of(answer), false);
       }
       named = 0;
@@ -166,7 +172,7 @@ record Questions(
           "Moving the leadership has hidden live keys from consumers. The leadership of %s goes back now, so consumers also get the deleted keys again."
               .formatted(Lists.names(returning.keySet())));
       run.notes().notePartitions(Routing.RETURNED, returning.keySet());
-      run.picture.describe();
+      look.at(returning.keySet());
       leadership.leadFrom(returning);
     }
     run.operator.say(

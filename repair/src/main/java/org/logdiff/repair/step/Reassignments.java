@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.advice.repair.Route;
@@ -85,6 +86,7 @@ record Reassignments(
       Map<TopicPartition, Step.Copying> planned)
       throws IOException {
     values.checkUnchanged();
+    gate.release(broker, batch.stream().collect(Collectors.toMap(each -> each, planned::get)));
     pause.check();
     run.picture.lookUntil(() ->
         batch.stream()

@@ -1,12 +1,14 @@
 package org.logdiff.repair.step;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -18,6 +20,7 @@ import org.logdiff.analysis.advice.repair.Rebuild;
 import org.logdiff.analysis.advice.repair.RebuildClearance;
 import org.logdiff.analysis.advice.repair.RebuildNeed;
 import org.logdiff.cli.compare.script.PlanFields;
+import org.logdiff.cli.compare.script.RepairPlan;
 import org.logdiff.cli.compare.script.Step;
 import org.logdiff.cli.key.history.DisputedKeysFile;
 import org.logdiff.format.disk.EvidenceView;
@@ -29,10 +32,18 @@ import org.logdiff.repair.run.Run;
 import org.logdiff.repair.run.Stop;
 
 /**
- * What must hold before a replica is dropped: it is saved, its sources are sound, and it is wrong.
+ * What must hold before a replica is dropped: a current {@link Look} has a source and still shows
+ * the fault, and the keys that change are saved.
  */
 record RebuildGate(
-    Run run, SavedValues values, Backups backups, Gatekeeper gate, Pause pause, Schemas schemas) {
+    Run run,
+    SavedValues values,
+    Look look,
+    Proof proof,
+    Fetches fetches,
+    Gatekeeper gate,
+    Pause pause,
+    Schemas schemas) {
 
   /** What becomes of the replica's directory. */
   enum Way {
@@ -54,35 +65,28 @@ record RebuildGate(
     }
     values.checkUnchanged();
     if (!run.acts()) {
-      run.operator.say(
-          "It would check that the backup has these replicas and still shows their faults, and save and show each key that the rebuild changes.");
       return planned;
     }
-    run.picture.describe();
-    if (way == Way.REASSIGN) {
-      backUpUnsaved(broker, planned);
-    }
+    lookAt(planned.keySet());
+    Map<TopicPartition, Step.Copying> needed = new LinkedHashMap<>();
+    List<Rebuild> rebuilds = new ArrayList<>();
+    List<TopicPartition> unseen = new ArrayList<>();
     try (EvidenceView view = run.console.view().newRun()) {
-      List<Rebuild> rebuilds = rebuilds(view, way, planned, _ -> broker);
-      Map<String, RebuildNeed> needs = check(view).needs(rebuilds);
-      List<TopicPartition> gone = having(RebuildNeed.GONE, needs, planned);
-      Map<TopicPartition, Step.Copying> needed = new LinkedHashMap<>(planned);
-      gone.forEach(needed::remove);
-      if (!gone.isEmpty()) {
-        String skipped =
-            "The backup shows no fault on broker %s in %s any more, so those replicas are not rebuilt."
-                .formatted(broker, Lists.names(gone));
-        run.operator.say(skipped + " Somebody may have carried out this plan already.");
-        run.log.add("skip", skipped);
+      for (Rebuild rebuild : rebuilds(view, way, planned, _ -> broker)) {
+        TopicPartition partition = PlanFields.partition(rebuild.partition());
+        RepairPlan.Reason reason = run.plan.rebuilds().get(partition);
+        Optional<RebuildNeed> need =
+            look.of(partition).sight().need(rebuild, reason != null && reason.showInFetch());
+        if (!need.equals(Optional.of(RebuildNeed.GONE))) {
+          sourcesInBackup(partition, broker, planned.get(partition));
+          needed.put(partition, planned.get(partition));
+          rebuilds.add(rebuild);
+          need.filter(RebuildNeed.UNSEEN::equals).ifPresent(_ -> unseen.add(partition));
+        }
       }
+      saySkipped(broker, Lists.except(planned.keySet(), needed.keySet()));
       if (!needed.isEmpty()) {
-        clear(
-            check(view)
-                .examine(
-                    Lists.those(rebuilds, each -> needs.get(each.partition()) != RebuildNeed.GONE),
-                    run.work("dropped.jsonl")),
-            broker,
-            having(RebuildNeed.UNSEEN, needs, planned));
+        clear(check(view).examine(rebuilds, run.work("dropped.jsonl")), broker, unseen);
       }
       return needed;
     } catch (BadInput e) {
@@ -90,25 +94,53 @@ record RebuildGate(
     }
   }
 
-  private static List<TopicPartition> having(
-      RebuildNeed need, Map<String, RebuildNeed> needs, Map<TopicPartition, Step.Copying> planned) {
-    return Lists.those(planned.keySet(), each -> needs.get(each.toString()) == need);
+  /**
+   * Comes right before replicas that have passed are dropped. Questions and earlier batches can
+   * take days, so the look may no longer be current.
+   */
+  void release(int broker, Map<TopicPartition, Step.Copying> rebuilds) throws IOException {
+    if (!run.acts()) {
+      return;
+    }
+    lookAt(rebuilds.keySet());
+    Map<TopicPartition, List<Integer>> sources = new LinkedHashMap<>();
+    rebuilds.forEach((partition, copying) ->
+        sources.put(partition, sourcesInBackup(partition, broker, copying)));
+    proof.discardSource(broker, sources.keySet());
+    proof.expect(sources, look);
+    sources.forEach((partition, ids) -> fetches.noteRebuild(partition, broker, ids.getFirst()));
   }
 
-  private void backUpUnsaved(int broker, Map<TopicPartition, Step.Copying> planned)
-      throws IOException {
-    List<TopicPartition> unsaved;
-    try (EvidenceView view = run.console.view().newRun()) {
-      unsaved =
-          rebuilds(view, Way.REASSIGN, planned, _ -> broker).stream()
-              .filter(Rebuild::needsNewBackup)
-              .map(each -> PlanFields.partition(each.partition()))
-              .toList();
+  /** Only under the pause does a missing key show that the rebuild has lost it. */
+  private void lookAt(Collection<TopicPartition> partitions) throws IOException {
+    pause.extendTo(Lists.topics(partitions));
+    look.at(partitions);
+  }
+
+  /** Any other replica can be a source if the plan does not know their ids. */
+  private List<Integer> sourcesInBackup(
+      TopicPartition partition, int broker, Step.Copying copying) {
+    List<Integer> sources =
+        Lists.those(
+            look.of(partition).sight().brokers(),
+            each ->
+                each != broker
+                    && (copying.sources().isEmpty() || copying.sources().contains(each)));
+    if (sources.isEmpty()) {
+      throw new Stop(
+          "the backup has no replica of %s that broker %s is to copy, so the script can neither look at it nor prove the result, and the rebuild does not begin. Run this again when logdiff can fetch it."
+              .formatted(partition, broker));
     }
-    if (!unsaved.isEmpty()) {
-      run.operator.say(
-          "No current backup of this script has whole copies of " + Lists.names(unsaved) + ".");
-      backups.backUp(unsaved); // the gate decides by what has arrived
+    return sources;
+  }
+
+  private void saySkipped(int broker, List<TopicPartition> gone) {
+    if (!gone.isEmpty()) {
+      String skipped =
+          "The backup shows no fault on broker %s in %s any more, so those replicas are not rebuilt."
+              .formatted(broker, Lists.names(gone));
+      run.operator.say(skipped + " Somebody may have carried out this plan already.");
+      run.log.add("skip", skipped);
     }
   }
 
@@ -118,7 +150,7 @@ record RebuildGate(
     if (clearances.stream().anyMatch(RebuildClearance::isRefused)) {
       throw new Stop("the rebuild does not begin.");
     }
-    result.showKeys(run.backupDirectory(), run.operator::say);
+    result.showKeys(run.folder.create(), run.operator::say);
     if (!unseen.isEmpty()) {
       run.operator.say(
           "The backup cannot show whether broker %s still has the faults of %s (%s). Approve unless somebody has rebuilt those replicas since %s. If in doubt, run logdiff check on that broker."
@@ -144,7 +176,7 @@ record RebuildGate(
   /** Before a question. That drops no replica, so any copies with a source show the change. */
   void showChange(Map<TopicPartition, Step.Copying> planned) throws IOException {
     values.checkUnchanged();
-    run.picture.describe();
+    look.at(planned.keySet());
     try (EvidenceView view = run.console.view().newRun()) {
       check(view)
           .examine(
@@ -154,7 +186,7 @@ record RebuildGate(
                   planned,
                   sources -> sources.stream().min(Integer::compare).orElse(-1)),
               run.work("dropped.jsonl"))
-          .showFile(run.backupDirectory(), run.operator::say);
+          .showFile(run.folder.create(), run.operator::say);
     } catch (BadInput e) {
       throw new Stop("the rebuild does not begin.", List.of(e.getMessage()));
     }
@@ -164,7 +196,8 @@ record RebuildGate(
     return new RebuildCheck(
         new DisputedKeysFile(view, run.console.brokerNames(), schemas.decoder()),
         run.plan.rebuilds(),
-        run.picture.topics());
+        run.picture.topics(),
+        run.arguments.memoryBytes());
   }
 
   /**
@@ -176,28 +209,28 @@ record RebuildGate(
       Map<TopicPartition, Step.Copying> planned,
       Function<List<Integer>, Integer> dropped)
       throws IOException {
-    List<Copies> all = new ArrayList<>();
-    List<Copies> ofThisRun = new ArrayList<>();
-    for (Path backup : Lists.those(backups.ofThisPlan(), Files::isDirectory)) {
-      all.add(FreshCopies.in(view, backup));
-      if (backups.isOfThisRun(backup)) {
-        ofThisRun.add(all.getLast());
-      }
+    Map<Path, Copies> backups = new HashMap<>();
+    for (Path backup :
+        planned.keySet().stream().map(each -> look.of(each).backup()).distinct().toList()) {
+      backups.put(backup, FreshCopies.in(view, backup));
     }
     Set<TopicPartition> released =
         gate.passage().map(each -> each.routes().keySet()).orElse(Set.of());
     List<Rebuild> rebuilds = new ArrayList<>();
-    planned.forEach((partition, copying) ->
-        rebuilds.add(
-            Rebuild.of(
-                partition.toString(),
-                dropped.apply(copying.sources()),
-                Set.copyOf(copying.sources()),
-                way == Way.MOVE,
-                // Whoever has ended the pause may have repaired the replicas since the earlier
-                // backups.
-                pause.wasLifted(partition.topic()) ? ofThisRun : all,
-                released.contains(partition))));
+    planned.forEach((partition, copying) -> {
+      int broker = dropped.apply(copying.sources());
+      Map<Integer, Path> copies =
+          backups.get(look.of(partition).backup()).wholeCopiesOf(partition.toString());
+      rebuilds.add(
+          new Rebuild(
+              partition.toString(),
+              broker,
+              Set.copyOf(copying.sources()),
+              way == Way.MOVE,
+              copies.containsKey(broker) ? copies : Map.of(),
+              released.contains(partition),
+              false));
+    });
     return rebuilds;
   }
 }

@@ -23,7 +23,8 @@ import org.logdiff.repair.run.Stop;
  * The route of each partition: which replicas the answers keep, and which they rebuild. A partition
  * keeps its first route, because the saved file no longer shows what the replicas have.
  */
-record Routing(Run run, Gatekeeper gate, Leadership leadership, Postponement postponement) {
+record Routing(
+    Run run, Look look, Gatekeeper gate, Leadership leadership, Postponement postponement) {
   /** Notes that the answer some has given the leadership back. */
   static final String RETURNED = "returned";
 
@@ -65,6 +66,7 @@ record Routing(Run run, Gatekeeper gate, Leadership leadership, Postponement pos
         });
     if (!moves.isEmpty() && !run.notes().isDone(Verification.COMPARED)) {
       run.picture.look();
+      look.at(leadership.ordersFor(moves).keySet());
       leadership.leadFrom(moves);
     }
   }
@@ -134,9 +136,7 @@ record Routing(Run run, Gatekeeper gate, Leadership leadership, Postponement pos
         allowed.put(partition, new Step.Copying(List.copyOf(route.sources()), copying.assigned()));
       }
     });
-    if (allowed.isEmpty()) {
-      run.operator.say("The answers have made this rebuild unnecessary.");
-    }
+
     return allowed;
   }
 
@@ -149,12 +149,7 @@ record Routing(Run run, Gatekeeper gate, Leadership leadership, Postponement pos
             chosen.add(partition);
           }
         });
-    if (!chosen.isEmpty()) {
-      run.operator.say(
-          "The leadership of "
-              + Lists.names(chosen)
-              + " stays with the replicas that have the live keys.");
-    }
+
     Map<TopicPartition, Step.Move> rest = new LinkedHashMap<>(planned);
     rest.keySet().removeAll(chosen);
     return rest;

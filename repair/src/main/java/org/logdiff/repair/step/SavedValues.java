@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.commons.io.file.PathUtils;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.advice.repair.BadInput;
 import org.logdiff.analysis.evidence.words.Figures;
@@ -36,6 +34,7 @@ final class SavedValues {
 
   private final Run run;
   private final Backups backups;
+  private final Look look;
   private final Pause pause;
   private final Schemas schemas;
   private Optional<ValuesFile> given = Optional.empty();
@@ -44,7 +43,8 @@ final class SavedValues {
   /** A file is parsed once, because it can have a million keys. */
   record Read(ValuesFile file, SavedFile keys, SavedSummary summary) {}
 
-  SavedValues(Run run, Backups backups, Pause pause, Schemas schemas) {
+  SavedValues(Run run, Backups backups, Look look, Pause pause, Schemas schemas) {
+    this.look = look;
     this.run = run;
     this.backups = backups;
     this.pause = pause;
@@ -100,7 +100,6 @@ final class SavedValues {
     pause.check();
     List<TopicPartition> partitions = step.targets();
     if (areSaved()) {
-      run.operator.say("The values are saved in " + file().orElseThrow().path() + ".");
       return;
     }
     if (!run.acts() && run.arguments.answers().isEmpty()) {
@@ -114,7 +113,7 @@ final class SavedValues {
     }
     Optional<Path> backup = backups.having(partitions);
     if (backup.isEmpty() && canStillBackUp()) {
-      backup = backups.backUp(partitions);
+      backup = look.wholeBackupOf(partitions);
     }
     if (backup.isEmpty() && !run.plan.needsSavedValues()) {
       run.operator.say(
@@ -150,8 +149,6 @@ final class SavedValues {
     Read saved = write(backup, Path.of(backup + ENDING), step.targets());
     if (run.acts()) {
       Files.createDirectories(saved.file().journal());
-    } else {
-      PathUtils.deleteDirectory(backup);
     }
     Optional<String> shortfall = shortfall(saved, step);
     if (pause.isPausedElsewhere() && shortfall.isPresent()) {
@@ -168,9 +165,8 @@ final class SavedValues {
    */
   private Read write(Path backup, Path file, List<TopicPartition> partitions) throws IOException {
     Path keyList = Path.of(backup + ".disputed-keys.txt");
-    List<String> words = new ArrayList<>(List.of("compare"));
+    List<String> words = new Logdiff(run).comparing(partitions);
     FreshCopies.logDirs(backup).forEach(logDir -> words.add(logDir.toString()));
-    words.addAll(Logdiff.selection(partitions));
     words.addAll(
         List.of(
             "--quiet",

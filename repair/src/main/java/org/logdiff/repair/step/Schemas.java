@@ -74,7 +74,7 @@ final class Schemas {
     }
     Path copies = Files.createDirectories(run.work("schemas"));
     Logdiff logdiff = new Logdiff(run);
-    logdiff.capture(logdiff.fetching(List.of(REGISTRY), copies));
+    logdiff.capture(logdiff.fetching(List.of(REGISTRY), copies, List.of()));
     return FreshCopies.logDirs(copies).stream()
         .map(logDir -> logDir.resolve(REGISTRY.toString()))
         .filter(Files::isDirectory)

@@ -48,6 +48,7 @@ record Starts(
       if (needed.isEmpty()) {
         return;
       }
+      gate.release(broker, needed);
       haveDirectoriesMoved(broker, needed);
       run.notes().notePartitions(spared, Lists.except(rebuilds.keySet(), needed.keySet()));
       run.notes().markDone(step.number() + MOVED);

@@ -2,9 +2,12 @@ package org.logdiff.repair.step;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.compare.script.Step;
+import org.logdiff.repair.run.Lists;
 import org.logdiff.repair.run.Run;
 import org.logdiff.repair.run.Stop;
 
@@ -15,9 +18,12 @@ final class Tasks {
   final KeyWrites writes;
   final UnnotedChanges unnoted;
   final Undoing undoing;
+  final Look look;
+  final Pause pause;
+  final Verification verification;
 
   private final Run run;
-  private final Pause pause;
+
   private final Strimzi strimzi;
   private final Leadership leadership;
   private final Backups backups;
@@ -27,24 +33,29 @@ final class Tasks {
   private final Reassignments reassignments;
   private final Starts starts;
   private final ByHand byHand;
-  private final Verification verification;
+
   private final List<TopicPartition> unmarked = new ArrayList<>();
 
   Tasks(Run run) {
     this.run = run;
     postponement = new Postponement(run);
     strimzi = new Strimzi(run);
-    pause = new Pause(run, strimzi);
+    Proof proof = new Proof(run);
+    Fetches fetches = new Fetches(run);
+    pause = new Pause(run, strimzi, proof);
     Throttle throttle = new Throttle(run);
     leadership = new Leadership(run, postponement);
-    backups = new Backups(run, pause);
+    backups = new Backups(run, pause, fetches);
+    look = new Look(run, backups, fetches, pause);
     Schemas schemas = new Schemas(run);
-    values = new SavedValues(run, backups, pause, schemas);
-    Gatekeeper gate = new Gatekeeper(run, values, backups, schemas);
-    routing = new Routing(run, gate, leadership, postponement);
-    RebuildGate rebuildGate = new RebuildGate(run, values, backups, gate, pause, schemas);
-    questions = new Questions(run, values, gate, routing, leadership, rebuildGate, postponement);
-    writes = new KeyWrites(run, values, gate, pause);
+    values = new SavedValues(run, backups, look, pause, schemas);
+    Gatekeeper gate = new Gatekeeper(run, values, fetches, schemas);
+    routing = new Routing(run, look, gate, leadership, postponement);
+    RebuildGate rebuildGate =
+        new RebuildGate(run, values, look, proof, fetches, gate, pause, schemas);
+    questions =
+        new Questions(run, values, look, gate, routing, leadership, rebuildGate, postponement);
+    writes = new KeyWrites(run, values, look, proof, gate, pause);
     RebuildChecks checks = new RebuildChecks(run);
     readmission = new Readmission(run, leadership, pause, throttle, checks);
     reassignments =
@@ -61,7 +72,7 @@ final class Tasks {
             checks);
     starts = new Starts(run, routing, rebuildGate, backups, pause, throttle, checks);
     byHand = new ByHand(run, pause, routing, rebuildGate, postponement);
-    verification = new Verification(run, postponement);
+    verification = new Verification(run, postponement, fetches, proof);
     unnoted = new UnnotedChanges(run, readmission, pause, throttle);
     undoing =
         new Undoing(run, verification, pause, strimzi, throttle, leadership, postponement, unnoted);
@@ -93,12 +104,12 @@ final class Tasks {
       case RESUME_COMPACTION -> undoing.resumeCompaction(step);
       case RESUME_AFTER_MARKER, RESUME_AFTER_MARKER_AND_COMPARISON ->
           undoing.resumeAfterMarker(step, unmarked);
-      case MOVE_LEADERSHIP -> leadership.moveStep(routing.withoutChosenLeaders(step.moves()));
+      case MOVE_LEADERSHIP -> moveLeadership(routing.withoutChosenLeaders(step.moves()));
       case RESTORE_PREFERRED_LEADERS -> undoing.restorePreferredLeaders();
-      case SAVE_COPIES -> backups.saveCopies(step);
+      case SAVE_COPIES -> backups.saveCopies(step, look);
       case SAVE_TRANSACTIONS -> backups.saveTransactions(step);
       case SAVE_TAILS -> backups.saveTails(step);
-      case SAVE_VALUES -> backups.saveValues(step);
+      case SAVE_VALUES -> backups.saveValues(step, look);
       case SAVE_DISPUTED_VALUES -> values.saveStep(step);
       case DECIDE_KEYS -> questions.decideKeys(step);
       case FINISH_KEYS -> {
@@ -106,7 +117,7 @@ final class Tasks {
         writes.finish();
       }
       case OFFER_KEYS -> writes.offer(step);
-      case DELETE_KEYS -> Deletion.step(run, backups, pause, step);
+      case DELETE_KEYS -> Deletion.step(run, backups, look, pause, step);
       case REBUILD_BY_REASSIGNMENT ->
           reassignments.rebuild(step.number(), step.broker(), step.rebuilds());
       case REBUILD_ON_DISK -> starts.rebuildOnDisk(step);
@@ -123,5 +134,18 @@ final class Tasks {
       case REBUILD_ON_DISK_BY_HAND -> byHand.rebuild(step, RebuildGate.Way.MOVE);
       case COMPARE -> verification.compareStep(step);
     }
+  }
+
+  private void moveLeadership(Map<TopicPartition, Step.Move> planned) throws IOException {
+    run.picture.look();
+    look.at(
+        Lists.those(
+            planned.keySet(),
+            each ->
+                look.mustPrecedeMove(each)
+                    && !planned.get(each).candidates().contains(run.picture.of(each).leader())));
+    Map<TopicPartition, Step.Move> moves = new LinkedHashMap<>(planned);
+    moves.keySet().removeIf(look::isSound);
+    leadership.moveStep(moves);
   }
 }

@@ -10,13 +10,14 @@ import org.logdiff.analysis.advice.plan.NeededFact;
 import org.logdiff.cli.compare.script.Listing;
 import org.logdiff.cli.compare.script.RepairPlan;
 import org.logdiff.repair.run.BadArguments;
+import org.logdiff.repair.run.Lists;
 import org.logdiff.repair.run.Rights;
 import org.logdiff.repair.run.Run;
 import org.logdiff.repair.run.Stop;
 import org.logdiff.repair.writer.KeyWriter;
 
 /**
- * The script of {@code --remedy-script}, which only writes tombstones. It needs no state directory.
+ * The script of {@code --remedy-script}, which only writes tombstones. It does not use STATE_DIR.
  */
 final class TombstoneJob implements Job {
   private final Run run;
@@ -50,27 +51,36 @@ final class TombstoneJob implements Job {
     if (Files.exists(journal) && !Files.getOwner(journal).equals(Files.getOwner(run.file.work()))) {
       throw new Stop(journal + " belongs to another user. Run this as that user.");
     }
+    Pause pause = new Pause(run, new Strimzi(run), new Proof(run));
     Deletion deletion =
-        new Deletion(run, new Backups(run, new Pause(run, new Strimzi(run))), journal);
+        new Deletion(run, new Backups(run, pause, new Fetches(run)), pause, journal);
     boolean isOfCandidates = run.plan.kind() == RepairPlan.Kind.MISDIRECTED;
     if (isOfCandidates) {
       keepConfirmed(rows);
       deletion.established(NeededFact.RECORDS_ARE_NOT_NEEDED);
     }
     run.connect();
-    run.log.writeTo(Path.of(journal.toString().replaceFirst("\\.journal$", "") + ".log"));
+    run.openOwnState();
     run.picture.checkTopics();
     deletion.established(NeededFact.SAME_TOPIC);
     if (KeyWriter.hasOpenBatch(journal)) {
       run.writer(journal).resume();
     }
     new Rights(run).check();
-    List<TopicPartition> written = deletion.write(rows);
-    if (!isOfCandidates
-        && run.operator.omissions() == 0
-        && Verification.compare(run, written, List.of()) != 0) {
-      throw new Stop(
-          "the tombstones are written, but the new comparison is not clean. Follow its plan.");
+    List<TopicPartition> written;
+    try {
+      written = deletion.write(rows);
+    } finally {
+      pause.endAfterWrites(run.state().paused.topics());
+    }
+    if (!isOfCandidates && run.operator.omissions() == 0) {
+      Comparisons comparisons = new Comparisons(run);
+      comparisons.sayIfStateFileStays();
+      if (!comparisons.showsConsistent(written)) {
+        throw new Stop(
+            "the tombstones are written, but the new comparison is not clean. Follow its plan.");
+      }
+      run.operator.endWith("The replicas of " + Lists.names(written) + " are consistent.");
     }
   }
 
@@ -86,5 +96,10 @@ final class TombstoneJob implements Job {
   @Override
   public void sayWhatIsLeft() throws IOException {
     Undoing.interruptedWrite(journal).ifPresent(run.operator::warn);
+    if (!run.state().paused.isEmpty()) {
+      run.operator.warn(
+          "Compaction of %s is still paused. Run this script again, which resumes it."
+              .formatted(String.join(", ", run.state().paused.topics())));
+    }
   }
 }

@@ -142,7 +142,8 @@ record Undoing(
     pause.end(Lists.those(state.paused.topics(), topics::contains), Map.of());
     strimzi.resume(topics);
     verification.checkReplication(topics);
-    for (Notes each : List.of(state.replicas, state.repairing, state.topics)) {
+    for (Notes each :
+        List.of(state.replicas, state.repairing, state.unproven, state.folders, state.topics)) {
       each.forgetTopics(topics);
     }
   }

@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,26 +17,31 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.evidence.words.PosixShell;
-import org.logdiff.cli.compare.script.Listing;
-import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.cli.compare.script.Step;
 import org.logdiff.repair.run.Lists;
-import org.logdiff.repair.run.Logdiff;
 import org.logdiff.repair.run.Run;
 import org.logdiff.repair.run.Stop;
 
-/** Shows that the replicas are consistent and complete, before any change is undone. */
+/** Has the replicas proven, and shows that they are consistent, before any change is undone. */
 final class Verification {
   /** Marks a plan whose repair a comparison has proven. */
   static final String COMPARED = "compared";
 
   private final Run run;
   private final Postponement postponement;
+  private final Fetches fetches;
+  private final Proof proof;
+  private final Comparisons comparisons;
 
   /** Those that this run has compared; empty until it has. */
   private Optional<List<TopicPartition>> compared = Optional.empty();
 
-  Verification(Run run, Postponement postponement) {
+  private boolean isShownByLogdiff;
+
+  Verification(Run run, Postponement postponement, Fetches fetches, Proof proof) {
+    this.fetches = fetches;
+    this.proof = proof;
+    comparisons = new Comparisons(run);
     this.run = run;
     this.postponement = postponement;
   }
@@ -60,12 +63,15 @@ final class Verification {
 
   /** Covers the partitions of all rounds, and counts for this run only. */
   private void check(boolean canFetch) throws IOException {
-    if (compared.isPresent()) {
+    if (compared.isPresent() && !hasReplicaReturned()) {
       return;
     }
     List<TopicPartition> repaired =
-        Stream.concat(
-                run.plan.rounds().repaired().stream(), run.state().repairing.partitions().stream())
+        Stream.of(
+                run.plan.rounds().repaired(),
+                run.state().repairing.partitions(),
+                run.state().unproven.partitions())
+            .flatMap(List::stream)
             .filter(each ->
                 run.picture.topics().containsKey(each.topic()) && postponement.isFinished(each))
             .distinct()
@@ -76,8 +82,11 @@ final class Verification {
     checkReplication(Lists.topics(repaired));
     if (run.acts() && !repaired.isEmpty()) {
       run.picture.checkAllInSync(repaired);
+      run.isrs.begin(repaired);
     }
-    if (!canFetch || repaired.isEmpty() || !areConsistent(repaired)) {
+    List<TopicPartition> uncompared = Lists.except(repaired, prove(proof.awaitedOf(repaired)));
+    isShownByLogdiff = canFetch && !repaired.isEmpty() && areConsistent(uncompared);
+    if (!isShownByLogdiff) {
       run.operator.confirm(
           "The script could not show that the replicas are consistent. Does a comparison of fresh copies find them so?"
               + (repaired.isEmpty()
@@ -96,72 +105,101 @@ final class Verification {
     }
   }
 
+  /** A replica that has been away since the comparison may no longer be as it was compared. */
+  private boolean hasReplicaReturned() {
+    if (!run.acts()) {
+      return false;
+    }
+    List<TopicPartition> partitions =
+        Lists.those(compared.orElseThrow(), each -> run.picture.find(each).isPresent());
+    return run.picture.areAllInSync(partitions)
+        && partitions.stream()
+            .anyMatch(each -> run.isrs.hasChanged(each, run.picture.of(each).replicas()));
+  }
+
+  /** For the end of a run. */
+  void checkAgainIfReplicaReturned() throws IOException {
+    if (compared.isPresent()) {
+      check();
+    }
+  }
+
+  /**
+   * Stops if the proof fails.
+   *
+   * @return the partitions whose copies have also shown that they are consistent
+   */
+  private List<TopicPartition> prove(List<TopicPartition> partitions) throws IOException {
+    if (!run.acts() || partitions.isEmpty()) {
+      return List.of();
+    }
+    run.operator.say(
+        "Fetching all replicas of %s, to prove that they serve what the backup has."
+            .formatted(Lists.names(partitions)));
+    Fetches.Fetched present = fetches.temporarily(partitions);
+    if (!present.isWhole()) {
+      throw new Stop(
+          "logdiff could not fetch every replica, so the repair is not proven. Run this again when it can.");
+    }
+    Optional<Proof.Failure> failure = proof.prove(partitions, present.directory());
+    boolean areEqual = comparisons.areConsistent(present.directory(), partitions);
+    if (failure.isPresent()) {
+      failure.get().lines().forEach(run.operator::warn);
+      stopAfter(failure.get(), areEqual, partitions);
+    }
+    return areEqual && !comparisons.updatesStateFile() ? partitions : List.of();
+  }
+
+  /** If some replica still has the records, a rebuild gets them back without a new event. */
+  private void stopAfter(Proof.Failure failure, boolean areEqual, List<TopicPartition> partitions)
+      throws IOException {
+    if (!areEqual) {
+      planNextRound(partitions, List.of(), "the proof has failed, and the replicas differ");
+    }
+    if (!failure.ways().isEmpty()) {
+      run.operator.warn(
+          "These commands produce the backup's records again, and skip those that the log has or has replaced:");
+      failure.ways().forEach(run.operator::warn);
+    }
+    throw new Stop(
+        "the proof has failed. Keep the backup, and run this again once the records are back. To accept the replicas as they are, run this with --restore.");
+  }
+
   /** Stops if the comparison finds errors, and leaves the script of the next round. */
   private boolean areConsistent(List<TopicPartition> partitions) throws IOException {
     if (!run.acts()) {
       run.operator.say(
-          "It would compare %s with logdiff, and go on only if the replicas are consistent."
+          "It would compare %s, and go on only if the replicas are consistent, and each that it has changed serves what the backup's source served."
               .formatted(Lists.names(partitions)));
       return true;
     }
-    Path next = Path.of(run.file.name().replaceFirst("\\.sh$", "") + ".next.sh");
-    Path written = Files.createDirectories(run.work("next")).resolve(next.getFileName());
-    int status = compare(run, partitions, List.of("--plan-script", written.toString()));
-    if (status == 0 && !run.state().paused.isEmpty()) {
-      run.operator.say(
-          "The script ends its pause itself, so leave out any command above that does that.");
-    }
-    if (status != 1) {
-      return status == 0;
-    }
-    try {
-      Path lists = Path.of(written + ScriptFile.LISTS_ENDING);
-      if (Files.exists(lists)) {
-        Files.copy(
-            lists, next.resolveSibling(lists.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-      }
-      Files.copy(written, next, StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException e) {
-      throw new Stop(
-          "the comparison still finds errors. Compare again with --plan-script for the next round.");
-    }
-    throw new Stop(
-        "the comparison still finds errors. The next round is in "
-            + next
-            + ": read it, and run it in the same way.");
+    comparisons.sayIfStateFileStays();
+    return partitions.isEmpty()
+        || planNextRound(
+            partitions, run.plan.origin().statements(), "the comparison still finds errors");
   }
 
-  /**
-   * It updates the state file that the plan came from, which ends the alerts of a proven repair.
-   *
-   * @return logdiff's exit status
-   */
-  static int compare(Run run, List<TopicPartition> partitions, List<String> options)
-      throws IOException {
-    List<String> words = new ArrayList<>(List.of("compare", "--require-all-replicas"));
-    words.addAll(Logdiff.selection(partitions));
-    String stateFile = run.variables.get("LOGDIFF_STATE").orElse(run.plan.origin().stateFile());
-    if (!stateFile.isEmpty() && !stateFile.equals("none")) {
-      Path file = Path.of(stateFile).toAbsolutePath();
-      if (Files.isRegularFile(file)
-          && Files.isWritable(file)
-          && Files.isWritable(file.getParent())) {
-        words.add("--state=" + stateFile);
-      } else {
-        run.operator.say(
-            "The state file %s is not here, or you may not write to it, so its findings stay until a run with that file compares these partitions. LOGDIFF_STATE can name the file."
-                .formatted(stateFile));
-      }
+  private boolean planNextRound(
+      List<TopicPartition> partitions, List<String> statements, String why) throws IOException {
+    Comparisons.Outcome outcome = comparisons.planNextRound(partitions, statements);
+    if (outcome == Comparisons.Outcome.ERRORS) {
+      throw new Stop(
+          "%s. The next round is in %s: read it, and run it in the same way."
+              .formatted(why, comparisons.nextScript()));
     }
-    Path known = run.file.list(Listing.KNOWN_FINDINGS);
-    if (Files.size(known) > 0) {
-      words.addAll(List.of("--known", known.toString()));
-    }
-    words.addAll(run.plan.origin().statements());
-    words.addAll(options);
-    run.operator.say("Comparing the replicas on the running brokers.");
-    Logdiff logdiff = new Logdiff(run);
-    return logdiff.show(logdiff.onCluster(words));
+    return outcome == Comparisons.Outcome.CONSISTENT;
+  }
+
+  /** What this run has shown, for its last line. */
+  Optional<String> inWords() {
+    return proof
+        .inWords()
+        .or(() ->
+            compared
+                .filter(_ -> isShownByLogdiff)
+                .map(partitions ->
+                    "The replicas of %s are consistent. No rebuild or write awaited a proof."
+                        .formatted(Lists.names(partitions))));
   }
 
   /** A pause that no script has noted may protect any partition of its topic. */
@@ -174,7 +212,7 @@ final class Verification {
     if (!run.acts()) {
       run.operator.say(
           "It would first compare " + Lists.names(others) + ", which the pause may protect too.");
-    } else if (compare(run, others, List.of()) != 0) {
+    } else if (!comparisons.showsConsistent(others)) {
       run.operator.confirm(
           "The pause may also protect %s, and the script could not show that those replicas are consistent. Does a comparison of fresh copies find them so?"
               .formatted(Lists.names(others)));

@@ -121,7 +121,11 @@ final class GateRun {
         status,
         out ->
             gate(out)
-                .decide(new EvidenceView(), selection, question, Optional.of(copies))
+                .decide(
+                    new EvidenceView(),
+                    selection,
+                    question,
+                    Optional.of(FreshCopies.in(new EvidenceView(), copies)))
                 .ifPresent(each -> passage = each));
   }
 

@@ -2,6 +2,7 @@ package org.logdiff.analysis.advice.repair;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -11,10 +12,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.disk.EvidenceView;
@@ -25,8 +28,15 @@ import org.logdiff.format.privacy.Shown;
  * Whole copies of replicas, as {@code logdiff collect --whole} fetches them.
  *
  * @param directories by partition and broker
+ * @param tails likewise, what a later fetch has added to these copies
  */
-public record Copies(EvidenceView view, Map<String, Map<Integer, Path>> directories) {
+public record Copies(
+    EvidenceView view,
+    Map<String, Map<Integer, Path>> directories,
+    Map<String, Map<Integer, Path>> tails) {
+  public Copies(EvidenceView view, Map<String, Map<Integer, Path>> directories) {
+    this(view, directories, Map.of());
+  }
 
   /** Takes the records that a replica does not take for aborted. */
   public interface Records {
@@ -68,7 +78,7 @@ public record Copies(EvidenceView view, Map<String, Map<Integer, Path>> director
   }
 
   /** By broker, the copies that still have as many bytes as were fetched. */
-  Map<Integer, Path> wholeCopiesOf(String partition) {
+  public Map<Integer, Path> wholeCopiesOf(String partition) {
     Map<Integer, Path> whole = new TreeMap<>(directories.getOrDefault(partition, Map.of()));
     whole.values().removeIf(replica -> !isWhole(replica));
     return whole;
@@ -86,67 +96,105 @@ public record Copies(EvidenceView view, Map<String, Map<Integer, Path>> director
 
   /** 0 if the copy does not show it. */
   long logStartOffset(String partition, int broker) throws IOException {
-    return fetched(partition, broker).map(FetchedReplica::logStartOffset).orElse(0L);
+    return fetched(parts(partition, broker).getLast())
+        .map(FetchedReplica::logStartOffset)
+        .orElse(0L);
   }
 
   /** The offset below which the copy has all of the log; 0 if the copy does not show that. */
   long wholeUpTo(String partition, int broker) throws IOException {
-    return fetched(partition, broker)
-        .filter(each -> each.localStartOffset() <= each.logStartOffset())
-        .map(FetchedReplica::highWatermark)
-        .orElse(0L);
+    return startOffset(partition, broker) == logStartOffset(partition, broker)
+        ? endOffset(partition, broker)
+        : 0;
   }
 
-  private Optional<FetchedReplica> fetched(String partition, int broker) throws IOException {
-    return FetchedReplica.in(PartitionDirectory.listExisting(view, replica(partition, broker)));
+  /** Of the records that the broker has on its own disk. 0 if the copy does not show it. */
+  long startOffset(String partition, int broker) throws IOException {
+    return Math.max(
+        logStartOffset(partition, broker),
+        fetched(replica(partition, broker)).map(FetchedReplica::localStartOffset).orElse(0L));
+  }
+
+  /** 0 if the copy does not show it. */
+  public long endOffset(String partition, int broker) throws IOException {
+    return endOf(parts(partition, broker).getLast());
+  }
+
+  private long endOf(Path part) throws IOException {
+    return fetched(part).map(FetchedReplica::highWatermark).orElse(0L);
+  }
+
+  private Optional<FetchedReplica> fetched(Path part) throws IOException {
+    return FetchedReplica.in(PartitionDirectory.listExisting(view, part));
   }
 
   private Path replica(String partition, int broker) {
     return directories.get(partition).get(broker);
   }
 
-  public void read(String partition, int broker, Records into) throws BadInput {
-    read(partition, broker, into, offset -> {});
+  private List<Path> parts(String partition, int broker) {
+    return Stream.of(directories, tails)
+        .flatMap(each -> Stream.ofNullable(each.getOrDefault(partition, Map.of()).get(broker)))
+        .toList();
+  }
+
+  /** Hands on the records that have a key. */
+  public void read(String partition, int broker, Records into) throws IOException {
+    readAndFindGap(partition, broker, Long.MAX_VALUE, into);
   }
 
   /** Also says whether a record is gone at or above an offset, other than by retention. */
-  boolean readAndFindGap(String partition, int broker, long fromOffset, Records into)
+  public boolean readAndFindGap(String partition, int broker, long fromOffset, Records into)
       throws IOException {
-    Optional<FetchedReplica> fetched = fetched(partition, broker);
-    long first = Math.max(fromOffset, fetched.map(FetchedReplica::localStartOffset).orElse(0L));
+    Records withKeys =
+        (found, isCommitted) -> {
+          if (found.record().key().isPresent()) {
+            into.accept(found, isCommitted);
+          }
+        };
+    return readAll(partition, broker, fromOffset, withKeys) > 0;
+  }
+
+  /**
+   * Hands on the records without a key too.
+   *
+   * @return how many records are gone at or above the offset, other than by retention
+   */
+  long readAll(String partition, int broker, long fromOffset, Records into) throws IOException {
+    long first = Math.max(fromOffset, startOffset(partition, broker));
     LongSummaryStatistics seen = new LongSummaryStatistics();
-    read(
-        partition,
-        broker,
-        into,
+    LongConsumer offsets =
         offset -> {
           if (offset >= first) {
             seen.accept(offset);
           }
-        });
-    long end = Math.max(seen.getMax() + 1, fetched.map(FetchedReplica::highWatermark).orElse(0L));
-    return seen.getCount() < end - first;
-  }
-
-  private void read(String partition, int broker, Records into, LongConsumer offsets)
-      throws BadInput {
+        };
+    Map<Path, Selection> parts = new LinkedHashMap<>();
+    long partOffset = Long.MIN_VALUE;
+    for (Path part : parts(partition, broker)) {
+      parts.put(
+          part,
+          ReplicaRecords.of(partOffset, Long.MAX_VALUE, Optional.empty(), OptionalLong.empty()));
+      partOffset = endOf(part);
+    }
     Set<String> gaps = new LinkedHashSet<>();
-    Markers markers = new Markers(view, replica(partition, broker), offsets, gaps);
-    ReplicaRecords.read(
-        view,
-        replica(partition, broker),
-        ReplicaRecords.of(Long.MIN_VALUE, Long.MAX_VALUE, Optional.empty(), OptionalLong.empty()),
-        false,
-        found -> {
-          offsets.accept(found.record().offset());
-          Explained.Outcome outcome = markers.outcomeOf(found);
-          if (outcome != Explained.Outcome.ABORTED) {
-            into.accept(found, outcome != Explained.Outcome.OPEN);
-          }
-        },
-        gaps);
+    Markers markers = new Markers(view, parts, offsets, gaps);
+    parts.forEach((part, selection) ->
+        ReplicaRecords.readData(
+            view,
+            part,
+            selection,
+            found -> {
+              offsets.accept(found.record().offset());
+              Explained.Outcome outcome = markers.outcomeOf(found);
+              if (outcome != Explained.Outcome.ABORTED) {
+                into.accept(found, outcome != Explained.Outcome.OPEN);
+              }
+            },
+            gaps));
     if (!gaps.isEmpty()) {
       throw new BadInput(gaps.iterator().next() + ".");
     }
+    return Math.max(0, Math.max(seen.getMax() + 1, partOffset) - first - seen.getCount());
   }
 }

@@ -78,7 +78,7 @@ public final class ListedDeletions implements SavedKeys, AutoCloseable {
     return index.numberOf(SavedIndex.hash(SavedIndex.name(partition, key)));
   }
 
-  public void readBackup() throws BadInput {
+  public void readBackup() throws IOException {
     for (Part part : parts) {
       for (int r = 0; r < part.brokers().size(); r++) {
         read(part.partition(), part.brokers().get(r), RECORDS + r);
@@ -100,7 +100,7 @@ public final class ListedDeletions implements SavedKeys, AutoCloseable {
         || writtenSince.get(key.number());
   }
 
-  private void read(ScopedPartition partition, int broker, int column) throws BadInput {
+  private void read(ScopedPartition partition, int broker, int column) throws IOException {
     backup.read(
         partition.name(),
         broker,

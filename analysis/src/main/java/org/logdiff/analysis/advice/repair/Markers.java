@@ -5,10 +5,12 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.Item;
+import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.format.disk.EvidenceView;
 
 /** The transaction markers of one replica. A producer's next marker decides each of its records. */
@@ -16,11 +18,16 @@ final class Markers {
   /** Twice the marker's offset, plus one for a COMMIT. */
   private final Map<Long, long[]> byProducer = new HashMap<>();
 
-  Markers(EvidenceView view, Path replica, LongConsumer offsets, Collection<String> gaps) {
+  /**
+   * @param parts of the replica, in the order of their offsets
+   */
+  Markers(
+      EvidenceView view,
+      Map<Path, Selection> parts,
+      LongConsumer offsets,
+      Collection<String> gaps) {
     Map<Long, LongStream.Builder> found = new HashMap<>();
-    ReplicaRecords.readMarkers(
-        view,
-        replica,
+    Consumer<Item.LogRecord> noting =
         marker -> {
           offsets.accept(marker.record().offset());
           found
@@ -28,8 +35,9 @@ final class Markers {
               .add(
                   2 * marker.record().offset()
                       + (marker.control().orElseThrow().type().commitsTransaction() ? 1 : 0));
-        },
-        gaps);
+        };
+    parts.forEach(
+        (part, selection) -> ReplicaRecords.readMarkers(view, part, selection, noting, gaps));
     found.forEach((producer, markers) -> byProducer.put(producer, markers.build().toArray()));
   }
 

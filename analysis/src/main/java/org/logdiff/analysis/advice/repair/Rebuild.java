@@ -2,8 +2,6 @@ package org.logdiff.analysis.advice.repair;
 
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,32 +26,6 @@ public record Rebuild(
     Map<Integer, Path> backup,
     boolean areKeysSaved,
     boolean isSourceDamaged) {
-
-  /**
-   * @param backups the newest first. Days can pass after a backup, so its files are looked at
-   *     again.
-   */
-  public static Rebuild of(
-      String partition,
-      int broker,
-      Set<Integer> sources,
-      boolean keepsDirectory,
-      List<Copies> backups,
-      boolean areKeysSaved) {
-    Map<Integer, Path> backup =
-        backups.stream()
-            .map(each -> each.wholeCopiesOf(partition))
-            .filter(each -> each.containsKey(broker))
-            .max(Comparator.comparingInt(Map::size))
-            .orElse(Map.of());
-    return new Rebuild(partition, broker, sources, keepsDirectory, backup, areKeysSaved, false);
-  }
-
-  /** A rebuild on disk is for a stopped broker, from which nothing can be fetched. */
-  public boolean needsNewBackup() {
-    return !keepsDirectory
-        && (sources.isEmpty() ? backup.isEmpty() : !showsChange(backup.keySet()));
-  }
 
   /**
    * The copies that show what the rebuild changes.

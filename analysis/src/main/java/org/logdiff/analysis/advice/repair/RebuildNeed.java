@@ -1,8 +1,5 @@
 package org.logdiff.analysis.advice.repair;
 
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FaultyPart;
@@ -49,23 +46,5 @@ public enum RebuildNeed {
     return KindTable.faultyPartOf(fault) == FaultyPart.OTHER
         && !isOnlyInProducerState
         && (KindMeaning.of(fault).isLack() || KindMeaning.of(fault) == KindMeaning.CONTRADICTION);
-  }
-
-  /**
-   * @param backup a comparison of copies that include the rebuilt replica and one of its sources
-   * @param showsInFetch as {@link #showsInFetch} says of the plan's comparison
-   */
-  public static RebuildNeed of(
-      Rebuild rebuild, Assessment backup, Verdict verdict, boolean showsInFetch) {
-    Set<Integer> correct =
-        backup.correct().stream()
-            .map(each -> each.broker().nodeId())
-            .filter(Objects::nonNull)
-            .collect(Collectors.toSet());
-    boolean differs = faults(backup).findAny().isPresent() || !backup.disputes().keys().isEmpty();
-    if (differs && !rebuild.showsChange(correct)) {
-      return SHOWN;
-    }
-    return showsInFetch && verdict != Verdict.UNDETERMINED ? GONE : UNSEEN;
   }
 }

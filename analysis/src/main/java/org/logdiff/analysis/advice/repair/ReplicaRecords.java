@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.logdiff.analysis.inspect.Detail;
 import org.logdiff.analysis.inspect.Inspection;
 import org.logdiff.analysis.inspect.InspectionListener;
@@ -19,18 +20,24 @@ import org.logdiff.format.privacy.Shown;
 
 /** Hands on the records of one replica that a selection asks for, and notes what may hide some. */
 public final class ReplicaRecords implements InspectionListener {
+  private static final Predicate<Item.LogRecord> DATA = found -> found.control().isEmpty();
+  private static final Predicate<Item.LogRecord> WITH_KEY =
+      DATA.and(found -> found.record().key().isPresent());
+  private static final Predicate<Item.LogRecord> MARKER =
+      found -> found.control().filter(control -> control.type().isEndTransaction()).isPresent();
+
   private final Consumer<Item.LogRecord> records;
   private final Collection<String> gaps;
-  private final boolean wantsMarkers;
+  private final Predicate<Item.LogRecord> isWanted;
   private final LongConsumer onRead;
 
   private ReplicaRecords(
       Consumer<Item.LogRecord> records,
       Collection<String> gaps,
-      boolean wantsMarkers,
+      Predicate<Item.LogRecord> isWanted,
       LongConsumer onRead) {
     this.onRead = onRead;
-    this.wantsMarkers = wantsMarkers;
+    this.isWanted = isWanted;
     this.records = records;
     this.gaps = gaps;
   }
@@ -46,7 +53,8 @@ public final class ReplicaRecords implements InspectionListener {
       boolean explains,
       Consumer<Item.LogRecord> records,
       Collection<String> gaps) {
-    new ReplicaRecords(records, gaps, false, bytes -> {}).run(view, directory, selection, explains);
+    new ReplicaRecords(records, gaps, WITH_KEY, bytes -> {})
+        .run(view, directory, selection, explains);
   }
 
   /**
@@ -61,16 +69,27 @@ public final class ReplicaRecords implements InspectionListener {
       Consumer<Item.LogRecord> records,
       Collection<String> gaps,
       LongConsumer onRead) {
-    new ReplicaRecords(records, gaps, false, onRead).run(view, directory, selection, false);
+    new ReplicaRecords(records, gaps, WITH_KEY, onRead).run(view, directory, selection, false);
+  }
+
+  /** Hands on the records without a key too. */
+  static void readData(
+      EvidenceView view,
+      Path directory,
+      Selection selection,
+      Consumer<Item.LogRecord> records,
+      Collection<String> gaps) {
+    new ReplicaRecords(records, gaps, DATA, _ -> {}).run(view, directory, selection, false);
   }
 
   /** Hands on the COMMIT and ABORT markers instead. */
   public static void readMarkers(
       EvidenceView view,
       Path directory,
+      Selection selection,
       Consumer<Item.LogRecord> markers,
       Collection<String> gaps) {
-    new ReplicaRecords(markers, gaps, true, bytes -> {}).run(view, directory, Selection.ALL, false);
+    new ReplicaRecords(markers, gaps, MARKER, _ -> {}).run(view, directory, selection, false);
   }
 
   private void run(EvidenceView view, Path directory, Selection selection, boolean explains) {
@@ -98,9 +117,7 @@ public final class ReplicaRecords implements InspectionListener {
   @Override
   public void found(Item item) {
     if (item instanceof Item.LogRecord record) {
-      if (wantsMarkers
-          ? record.control().filter(control -> control.type().isEndTransaction()).isPresent()
-          : record.control().isEmpty() && record.record().key().isPresent()) {
+      if (isWanted.test(record)) {
         records.accept(record);
       }
     } else if (item instanceof Item.Damaged

@@ -62,6 +62,7 @@ public final class MisdirectedScript {
             new RepairPlan.Origin(
                 UUID.randomUUID().toString(),
                 "",
+                "",
                 clusterId,
                 topicIds,
                 Map.of(),

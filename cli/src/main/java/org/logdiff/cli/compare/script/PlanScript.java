@@ -1,12 +1,14 @@
 package org.logdiff.cli.compare.script;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Provision;
+import org.logdiff.analysis.advice.repair.Differences;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.cli.output.decode.RecordDecoder;
@@ -61,10 +63,19 @@ public final class PlanScript {
         Map.of(
             Listing.KEYS,
             collected.tombstones.rows(),
+            Listing.DIFFERENCES,
+            differences(collected.partitions),
             Listing.KNOWN_FINDINGS,
             LazyList.concat(
                 List.of(Scripted.knownFindings(collected.partitions), replacedMarkers))),
         collected.tombstones.counts());
+  }
+
+  private static List<String> differences(Collection<Assessment> partitions) {
+    return partitions.stream()
+        .flatMap(each ->
+            Differences.of(each).lines().stream().map(line -> each.partition() + " " + line))
+        .toList();
   }
 
   private static List<String> comments(ScriptOrigin origin, List<Step> steps) {

@@ -45,12 +45,14 @@ public record RepairPlan(
    * What the plan was made from, which the program's own comparisons repeat.
    *
    * @param planId distinguishes this plan's steps in the state directory from those of others
+   * @param seenAt the time of the evidence, or else that of the plan; empty if neither is known
    * @param partitionsAtCreation by topic, if the metadata log shows that it began with several
    * @param stateFile absolute; empty if the comparison had none
    */
   public record Origin(
       String planId,
       String madeAt,
+      String seenAt,
       String clusterId,
       Map<String, String> topicIds,
       Map<String, Integer> partitionsAtCreation,

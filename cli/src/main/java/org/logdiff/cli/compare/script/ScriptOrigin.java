@@ -3,11 +3,13 @@ package org.logdiff.cli.compare.script;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.cli.console.GivenInputs;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -37,6 +39,12 @@ public record ScriptOrigin(
     return new RepairPlan.Origin(
         UUID.randomUUID().toString(),
         run.finishedAt(),
+        partitions.stream()
+            .map(each -> each.placement().asOfMs())
+            .filter(Objects::nonNull)
+            .min(Long::compare)
+            .map(Times::of)
+            .orElse(run.finishedAt()),
         Scripted.clusterId(compared).orElse(RepairPlan.UNKNOWN),
         Scripted.topicIds(partitions),
         partitions.stream()
