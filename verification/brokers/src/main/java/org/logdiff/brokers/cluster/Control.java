@@ -103,17 +103,27 @@ public final class Control {
     admin.createTopics(List.of(new NewTopic(topic, assignment).configs(config))).all().get();
   }
 
+  /** A value of null removes the setting. */
   public void setTopic(String topic, String name, String value) throws Exception {
-    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-    AlterConfigOp set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
-    admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get();
+    alter(new ConfigResource(ConfigResource.Type.TOPIC, topic), name, value);
   }
 
   /** For all brokers, while they run. */
   public void setBrokers(String name, String value) throws Exception {
-    ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, "");
-    AlterConfigOp set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
-    admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get();
+    alter(new ConfigResource(ConfigResource.Type.BROKER, ""), name, value);
+  }
+
+  /** For one broker, while it runs. A value of null removes the setting. */
+  public void setBroker(int broker, String name, String value) throws Exception {
+    alter(new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker)), name, value);
+  }
+
+  private void alter(ConfigResource resource, String name, String value) throws Exception {
+    AlterConfigOp change =
+        new AlterConfigOp(
+            new ConfigEntry(name, value),
+            value == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET);
+    admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
   }
 
   /** What is set for the topic itself, by name. */

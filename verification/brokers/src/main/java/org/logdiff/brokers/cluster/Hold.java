@@ -23,8 +23,10 @@ public final class Hold {
 
   /**
    * @param point {@code stepN} for the beginning of the run's Nth step, {@code beforeN} or {@code
-   *     afterN} for its Nth request that changes settings, replicas or leaders, or {@code
-   *     taken-outN} for the moment between the two reassignments of its Nth batch
+   *     afterN} for its Nth request that changes settings, replicas or leaders, {@code taken-outN}
+   *     for the moment between the two reassignments of its Nth batch, or {@code savedN} for the
+   *     Nth note in the writer's journal. A regular expression holds the program at each point that
+   *     it matches.
    */
   public Hold(Path work, String point) throws IOException {
     this.point = point;

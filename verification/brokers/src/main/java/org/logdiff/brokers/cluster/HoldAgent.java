@@ -50,6 +50,7 @@ public final class HoldAgent implements ClassFileTransformer {
       case "org/logdiff/repair/run/Operator" -> reportingFrom(bytes, "begin", "step", "announced");
       case "org/logdiff/repair/step/Readmission" ->
           reportingFrom(bytes, "finish", "taken-out", "copied");
+      case "org/logdiff/repair/writer/Journal" -> reportingFrom(bytes, "save", "saving", "saved");
       case null, default -> null;
     };
   }
@@ -84,9 +85,10 @@ public final class HoldAgent implements ClassFileTransformer {
 
   /** The program calls this at each point. */
   public static void reach(String kind) throws IOException, InterruptedException {
-    if (wanted.equals(kind + REACHED.merge(kind, 1, Integer::sum))) {
+    String point = kind + REACHED.merge(kind, 1, Integer::sum);
+    if (point.matches(wanted)) {
       Files.writeString(marker, Long.toString(ProcessHandle.current().pid()));
-      System.err.println(HELD + wanted + ".");
+      System.err.println(HELD + point + ".");
       while (Files.exists(marker)) {
         Thread.sleep(50);
       }

@@ -67,6 +67,10 @@ public final class Running {
     return this;
   }
 
+  public boolean hasEnded() {
+    return !process.isAlive();
+  }
+
   public boolean hasSaid(String text) {
     return said.indexOf(text) >= 0;
   }

@@ -41,6 +41,7 @@ import org.logdiff.brokers.trial.WayBackTrial;
 import org.logdiff.brokers.trial.WholeQuorums;
 import org.logdiff.brokers.trial.WholeStarts;
 import org.logdiff.brokers.trial.WrongOutcomesTrial;
+import org.logdiff.brokers.trial.rebuilds.RebuildsTrial;
 
 /** Longer runs on clusters of their own, which check more than the records. */
 final class Trials {
@@ -103,6 +104,11 @@ final class Trials {
               "[3.9.1] [all] [POINT...]",
               "kills logdiff-repair at each step and change, and goes on with the same script, a new plan or --restore",
               KilledRepairTrial::main),
+          new Trial(
+              "rebuilds",
+              "[3.9.1] [PART...]",
+              "changes the cluster between a plan and its run, and during rebuilds on three and four brokers, and reads every replica",
+              RebuildsTrial::main),
           new Trial(
               "timed-repair",
               "[LAUNCHER...]",
