@@ -28,11 +28,13 @@ class OneGateTest {
               "org.logdiff.repair");
 
   /**
-   * reorder and Readmission take no replica away, and resume ends a batch that the gate released.
+   * reorder takes no replica away, and Readmission only a spare, and resume ends a batch that the
+   * gate released.
    */
   @ParameterizedTest
   @CsvSource({
-    "Admin.alterPartitionReassignments, KafkaCluster.reassign",
+    "Admin.alterPartitionReassignments, KafkaCluster.cancelReassignments KafkaCluster.reassign",
+    "Changes.cancelReassignments, Removal.cancel",
     "Cluster.reassign, Changes.reassign",
     "Changes.reassign, Leadership.reassign",
     "Leadership.reassign, Leadership.reorder Readmission.finish Reassignments.drop",

@@ -82,17 +82,17 @@ class PartialRebuildTest {
     tools.environment.put("BATCH_PARTITIONS", "0");
     execute().ends(2, "must be a positive number");
     tools.environment.put("BATCH_PARTITIONS", "2");
-    cluster.events.put(7, () -> cluster.topic("b").isr.remove(2));
+    cluster.events.put(7, () -> cluster.topic("a").isr.remove(2));
     execute().ends(1, "Batch 1 of 2", "until broker 2 is in the ISR").never("Batch 2");
 
-    cluster.topic("b").isr.add(2);
+    cluster.topic("a").isr.add(2);
     execute().ends(0, "is carried out");
     assertEquals(
         List.of(
-            "reassign 1,3 1,3",
-            "reassign 1,3,2 1,3,2",
             "reassign 1,3",
             "reassign 1,3,2",
+            "reassign 1,3 1,3",
+            "reassign 1,3,2 1,3,2",
             "configure a"),
         cluster.changes.subList(5, 10));
     assertEquals(before, cluster.state());

@@ -20,6 +20,12 @@ public record TopicState(
     Map<String, String> ownSettings,
     Set<AclOperation> allowed) {
 
+  public static final String UNCLEAN_ELECTIONS = "unclean.leader.election.enable";
+
+  public boolean allowsUncleanElections() {
+    return Boolean.parseBoolean(settings.getOrDefault(UNCLEAN_ELECTIONS, "").strip());
+  }
+
   public int minInSyncReplicas() {
     return Integer.parseInt(settings.getOrDefault("min.insync.replicas", "1"));
   }

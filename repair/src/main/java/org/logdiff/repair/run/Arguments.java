@@ -26,6 +26,7 @@ public final class Arguments {
         --restore                  gives up, and undoes the pause, the throttle and the moves of leaders
         --throttle RATE            limits a rebuild to so many bytes per second, as in 50M
         --memory SIZE              for the tables of keys, as logdiff takes it
+        --through BROKERS|none     these brokers may stand in for a replica during its rebuild, as in 4,5
         --decisions [TOPIC=]FILE   the filled table, or a list of the keys that exist; may be repeated
         --approve CODE             approves the change that an earlier run has shown
         --write-keys SAVED_VALUES  only decides, writes and verifies the keys of that file
@@ -51,6 +52,9 @@ public final class Arguments {
 
   @Option(names = "--memory", converter = MemoryBudget.class)
   private Long memoryBytes;
+
+  @Option(names = "--through")
+  private String through;
 
   @Option(names = "--decisions")
   private List<String> answers = new ArrayList<>();
@@ -120,6 +124,9 @@ public final class Arguments {
     require(
         rate == null || RATE.matcher(rate).matches(),
         "The throttle is a number, or a number with K, M or G, as in 50M.");
+    require(
+        through == null || through.matches("none|\\d{1,9}(,\\d{1,9})*"),
+        "--through takes the ids of brokers, as in 4 or 4,5, or the word none.");
   }
 
   private static void require(boolean holds, String otherwise) {
@@ -166,6 +173,11 @@ public final class Arguments {
 
   public long memoryBytes() {
     return memory().orElseGet(() -> new MemoryBudget().convert(MemoryBudget.AUTO));
+  }
+
+  /** The brokers through which a rebuild may go, unless that choice is left to the program. */
+  public Optional<List<Integer>> spares() {
+    return Optional.ofNullable(through).map(Lists::parseIds);
   }
 
   public List<String> answers() {

@@ -33,6 +33,16 @@ public final class Changes {
         () -> run.cluster().configure(resource, set, removed));
   }
 
+  /**
+   * @param earlier empty if the resource had no such setting
+   */
+  public void restore(ConfigResource resource, String name, String earlier) {
+    configure(
+        resource,
+        earlier.isEmpty() ? Map.of() : Map.of(name, earlier),
+        earlier.isEmpty() ? List.of(name) : List.of());
+  }
+
   /** As in "sets a=1, and removes b". */
   public static String inWords(Map<String, String> set, Collection<String> removed) {
     List<String> parts = new ArrayList<>();
@@ -56,6 +66,12 @@ public final class Changes {
                         Lists.ids(each.getValue())))
             .toList(),
         () -> run.cluster().reassign(lists));
+  }
+
+  public void cancelReassignments(Set<TopicPartition> partitions) {
+    make(
+        partitions.stream().map(each -> each + ": cancels the reassignment").toList(),
+        () -> run.cluster().cancelReassignments(partitions));
   }
 
   public void electPreferredLeaders(Set<TopicPartition> partitions) {

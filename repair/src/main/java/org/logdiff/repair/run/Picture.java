@@ -22,7 +22,7 @@ import org.logdiff.repair.cluster.TopicState;
  */
 public final class Picture {
   /** A broker learns of a change a moment after the controller. */
-  private static final long LONGEST_LAG_MS = 3_000;
+  public static final long LONGEST_LAG_MS = 3_000;
 
   private static final long PAUSE_MS = 200;
 
@@ -56,6 +56,7 @@ public final class Picture {
   }
 
   void include(Collection<String> changedTopics) {
+    others.clear();
     others.addAll(changedTopics);
   }
 

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.logdiff.cli.compare.script.RepairPlan;
 import org.logdiff.cli.compare.script.Step;
+import org.logdiff.repair.cluster.TopicState;
 
 /** The ACLs that a script needs. The brokers list those that this client has (KIP-430). */
 public record Rights(Run run) {
@@ -108,14 +110,26 @@ public record Rights(Run run) {
       case SAVE_COPIES, SAVE_VALUES, SAVE_DISPUTED_VALUES, FINISH_KEYS, COMPARE ->
           on(topics, AclOperation.READ);
       case REBUILD_BY_REASSIGNMENT, REBUILD -> toRebuild(topics);
-      case REBUILD_ON_DISK -> toThrottle(topics);
+      case REBUILD_ON_DISK -> toCopy(topics);
       case DELETE_KEYS -> on(topics, AclOperation.READ, AclOperation.WRITE);
       default -> List.of();
     };
   }
 
   private List<Acl> toRebuild(List<String> topics) {
-    return Stream.concat(Stream.of(DESCRIBE_CLUSTER, ALTER_CLUSTER), toThrottle(topics).stream())
+    return Stream.concat(Stream.of(DESCRIBE_CLUSTER, ALTER_CLUSTER), toCopy(topics).stream())
+        .toList();
+  }
+
+  /** Unclean elections are switched off during a copy. */
+  private List<Acl> toCopy(List<String> topics) {
+    Map<String, TopicState> described = run.picture.topics();
+    List<String> unclean =
+        Lists.those(
+            topics,
+            each -> described.containsKey(each) && described.get(each).allowsUncleanElections());
+    return Stream.concat(
+            on(unclean, AclOperation.ALTER_CONFIGS).stream(), toThrottle(topics).stream())
         .toList();
   }
 

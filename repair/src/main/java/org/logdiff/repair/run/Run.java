@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -23,7 +24,6 @@ import org.logdiff.repair.writer.KeyWriter;
 /** What the steps of one run of a script share. */
 public final class Run implements Closeable {
   public final PlanFile file;
-  public final RepairPlan plan;
   public final Arguments arguments;
   public final Variables variables;
   public final Console console;
@@ -37,6 +37,10 @@ public final class Run implements Closeable {
   public final IsrWatch isrs = new IsrWatch(this);
   public final RepairFolder folder;
   private final List<Path> temporary = new ArrayList<>();
+
+  /** A topic that vanishes is taken out of it. */
+  public RepairPlan plan;
+
   private Cluster cluster;
   private State state;
   private PlanNotes notes;
@@ -102,8 +106,22 @@ public final class Run implements Closeable {
     if (acts()) {
       openLog(kept);
     }
-    state.rebuild.lines().forEach(line -> picture.expect(line.topic(), line.field(2)));
-    picture.include(state.topics.topics());
+  }
+
+  /**
+   * From now on, each look stops if a topic of the plan or of the notes has vanished.
+   *
+   * @param visible the topics that this client can see
+   */
+  public void expectTopics(Set<String> visible) {
+    picture.expectOnly(plan.origin().topicIds());
+    Map<String, String> noted = state.topicIds();
+    picture.include(noted.keySet());
+    noted.forEach((topic, id) -> {
+      if (visible.contains(topic) && !id.equals(RepairPlan.UNKNOWN)) {
+        picture.expect(topic, id);
+      }
+    });
   }
 
   /** A script that only writes tombstones keeps its notes with its other files. */
@@ -197,6 +215,19 @@ public final class Run implements Closeable {
         .flatMap(List::stream)
         .map(PosixShell::word)
         .collect(Collectors.joining(" "));
+  }
+
+  /** The beginning of a command that changes the settings of one of the topics or brokers. */
+  public String kafkaConfigs(String entityType, Object name) {
+    return "kafka-configs.sh --bootstrap-server %s%s --alter --entity-type %s --entity-name %s"
+        .formatted(
+            PosixShell.word(address().server()),
+            address()
+                .propertiesFile()
+                .map(each -> " --command-config " + PosixShell.word(each))
+                .orElse(""),
+            entityType,
+            name);
   }
 
   public void releaseLock() throws IOException {

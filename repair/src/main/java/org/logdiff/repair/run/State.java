@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
-import org.logdiff.repair.cluster.TopicState;
+import org.logdiff.cli.compare.script.RepairPlan;
 
 /**
  * The state directory. All scripts for one cluster share it, also those of earlier releases, so
@@ -63,6 +64,23 @@ public final class State {
   /** TOPIC FOLDER PLAN_ID, of the round that has made the topic's first change. */
   public final Notes folders;
 
+  /** TOPIC PARTITION BROKER, which takes the place of the broker in {@link #rebuild}. */
+  public final Notes spares;
+
+  /** TOPIC PARTITION OFFSET, as they were when the last copies began. */
+  public final Notes highWatermarks;
+
+  /** TOPIC EARLIER_VALUE, whose unclean elections are switched off during a copy. */
+  public final Notes unclean;
+
+  /** TOPIC PARTITION REPLICAS, for each order that has replaced the one in {@link #order}. */
+  public final Notes moved;
+
+  /**
+   * topics|brokers NAME SETTING VALUES, which scripts have put in the place of {@link #throttle}.
+   */
+  public final Notes throttled;
+
   private final Notes cluster;
 
   State(Path directory) throws IOException {
@@ -80,6 +98,11 @@ public final class State {
     rebuild = notes("rebuild", PARTITION + " \\S+ \\d{1,9}" + IDS + IDS + " .+");
     unproven = notes("unproven", PARTITION + IDS + " \\w+ .+");
     folders = notes("folders", "\\S+ [\\w.-]+ \\S+");
+    spares = notes("spares", PARTITION + " \\d{1,9}");
+    highWatermarks = notes("high-watermarks", PARTITION + " \\d{1,18}");
+    unclean = notes("unclean", "\\S+.*");
+    moved = notes("moved", PARTITION + IDS);
+    throttled = notes("throttled", "(topics \\S+|brokers \\d{1,9}) \\S+.*");
     cluster = notes("cluster", "\\S+");
   }
 
@@ -113,22 +136,52 @@ public final class State {
             .toList());
   }
 
-  /** What was noted for a topic says nothing about a new topic of the same name. */
-  public void forgetRecreatedTopics(Map<String, TopicState> present) throws IOException {
-    List<String> recreated =
-        topics.lines().stream()
-            .filter(line -> present.containsKey(line.topic()))
-            .filter(line -> !present.get(line.topic()).id().equals(line.field(1)))
-            .map(Notes.Line::topic)
-            .toList();
-    for (Notes each : List.of(repairing, order, replicas, paused, unproven, folders, topics)) {
-      each.forgetTopics(recreated);
+  /** The files whose rows begin with a topic. The ids come last, for a run that is killed. */
+  private List<Notes> byTopic() {
+    return List.of(
+        spares,
+        highWatermarks,
+        unclean,
+        moved,
+        repairing,
+        order,
+        replicas,
+        paused,
+        resources,
+        unproven,
+        folders,
+        rebuild,
+        topics);
+  }
+
+  /** The topics that the notes name, each with its id or {@link RepairPlan#UNKNOWN}. */
+  public Map<String, String> topicIds() {
+    Map<String, String> ids = new LinkedHashMap<>();
+    topics.lines().forEach(line -> ids.put(line.topic(), line.field(1)));
+    rebuild.lines().forEach(line -> ids.putIfAbsent(line.topic(), line.field(2)));
+    byTopic().stream()
+        .flatMap(each -> each.topics().stream())
+        .forEach(topic -> ids.putIfAbsent(topic, RepairPlan.UNKNOWN));
+    throttle.lines().stream()
+        .filter(line -> line.field(0).equals("topics"))
+        .forEach(line -> ids.putIfAbsent(line.field(1), RepairPlan.UNKNOWN));
+    return ids;
+  }
+
+  /** What was noted for a vanished topic says nothing about a new topic of the same name. */
+  public void forgetTopics(Collection<String> vanished) throws IOException {
+    done.forget(line -> vanished.contains(line.field(2)) && line.field(3).matches("\\d+"));
+    for (Notes each : List.of(throttle, throttled)) {
+      each.forget(line -> line.field(0).equals("topics") && vanished.contains(line.field(1)));
+    }
+    for (Notes each : byTopic()) {
+      each.forgetTopics(vanished);
     }
   }
 
   /** Whether some round has left a change in one of these topics. */
   public boolean hasChangesIn(Collection<String> visible) {
-    return Stream.of(order, paused, resources)
+    return Stream.of(order, paused, resources, unclean)
         .flatMap(each -> each.topics().stream())
         .anyMatch(visible::contains);
   }

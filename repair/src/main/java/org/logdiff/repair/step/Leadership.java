@@ -3,15 +3,18 @@ package org.logdiff.repair.step;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.compare.script.Step;
 import org.logdiff.repair.cluster.ClusterFailure;
 import org.logdiff.repair.cluster.PartitionState;
 import org.logdiff.repair.run.Lists;
+import org.logdiff.repair.run.Notes;
 import org.logdiff.repair.run.Run;
 import org.logdiff.repair.run.Stop;
 
@@ -62,7 +65,6 @@ record Leadership(Run run, Postponement postponement) {
   void leadFrom(Map<TopicPartition, Step.Move> moves) throws IOException {
     Map<TopicPartition, List<Integer>> orders = ordersFor(moves);
     if (orders.isEmpty()) {
-      run.operator.say("The leaders and the preferred leaders are as they should be.");
       return;
     }
     Map<TopicPartition, List<Integer>> earlier = new LinkedHashMap<>();
@@ -71,6 +73,13 @@ record Leadership(Run run, Postponement postponement) {
       run.rememberRepair();
     }
     run.state().order.rememberLists(earlier);
+    run.state()
+        .moved
+        .remember(
+            3,
+            orders.entrySet().stream()
+                .map(each -> Notes.Line.of(each.getKey(), Lists.ids(each.getValue())))
+                .toList());
     reorder(orders, Purpose.REPAIR);
   }
 
@@ -162,6 +171,7 @@ record Leadership(Run run, Postponement postponement) {
     try {
       run.changes.reassign(lists);
     } catch (ClusterFailure e) {
+      Obstacles.checkNotCordoned(run, lists.values());
       throw purpose == Purpose.REPAIR && e.isRefusal() ? new Refused(e) : e;
     }
   }
@@ -194,16 +204,22 @@ record Leadership(Run run, Postponement postponement) {
         .allMatch(each -> run.picture.of(each.getKey()).leader() == each.getValue().getFirst());
   }
 
-  /** Gives the replicas the order that they had before the first round. */
+  /**
+   * Gives the replicas the order that they had before the first round. A partition that is not in
+   * sync keeps its note, and stops the run after the others are restored.
+   */
   void restore(Map<TopicPartition, List<Integer>> earlier, Purpose purpose) throws IOException {
     if (earlier.isEmpty()) {
       return;
     }
-    run.picture.checkAllInSync(earlier.keySet());
+    run.picture.lookUntil(() -> run.picture.areAllInSync(earlier.keySet()));
+    Set<TopicPartition> waiting = new LinkedHashSet<>();
     Map<TopicPartition, List<Integer>> orders = new LinkedHashMap<>();
     earlier.forEach((partition, order) -> {
       PartitionState now = run.picture.of(partition);
-      if (!Lists.haveSameMembers(now.replicas(), order)) {
+      if (!now.isWhollyInSync()) {
+        waiting.add(partition);
+      } else if (!isOwnOrder(partition, order)) {
         run.operator.warn(
             "%s has moved from %s to %s meanwhile, and stays so."
                 .formatted(partition, Lists.ids(order), Lists.ids(now.replicas())));
@@ -214,6 +230,27 @@ record Leadership(Run run, Postponement postponement) {
     if (!orders.isEmpty()) {
       reorder(orders, purpose);
     }
-    run.state().order.forget(line -> earlier.containsKey(line.partition()));
+    for (Notes each : List.of(run.state().order, run.state().moved)) {
+      each.forget(
+          line -> earlier.containsKey(line.partition()) && !waiting.contains(line.partition()));
+    }
+    if (!waiting.isEmpty()) {
+      run.picture.checkAllInSync(waiting);
+      Map<TopicPartition, List<Integer>> rest = new LinkedHashMap<>(earlier);
+      rest.keySet().retainAll(waiting);
+      restore(rest, purpose);
+    }
+  }
+
+  /** Earlier releases did not note the orders that they set, so any order may be theirs. */
+  private boolean isOwnOrder(TopicPartition partition, List<Integer> earlier) {
+    List<Integer> present = run.picture.of(partition).replicas();
+    List<List<Integer>> own =
+        run.state().moved.lines().stream()
+            .filter(line -> line.partition().equals(partition))
+            .map(line -> line.ids(2))
+            .toList();
+    return Lists.haveSameMembers(present, earlier)
+        && (own.isEmpty() || own.contains(present) || present.equals(earlier));
   }
 }

@@ -136,7 +136,9 @@ final class Pause {
     if (run.acts() && !topics.isEmpty() && !isWriteOpen()) {
       run.operator.say("Resuming compaction of " + String.join(", ", topics) + ".");
       end(topics, Map.of());
-      strimzi.resume(topics);
+      Attempts attempts = new Attempts();
+      strimzi.resume(topics, attempts);
+      attempts.check();
     }
   }
 

@@ -69,13 +69,15 @@ final class PlanJob implements Job {
           Task.ASK_QUESTION);
 
   private final Run run;
-  private final Tasks tasks;
+  private final VanishedTopics vanished;
+  private Tasks tasks;
 
   /** The steps that this run has only shown. */
   private final List<Step> shown = new ArrayList<>();
 
   PlanJob(Run run) {
     this.run = run;
+    vanished = new VanishedTopics(run);
     tasks = new Tasks(run);
   }
 
@@ -98,21 +100,56 @@ final class PlanJob implements Job {
       end();
       return;
     }
+    run.connect();
+    run.openState();
+    vanished.forget();
+    // A run can be repeated from any point, so it begins again without a topic that has vanished.
+    do {
+      tasks = new Tasks(run);
+      shown.clear();
+    } while (!tryOnCluster());
+  }
+
+  /** Returns false if a topic has vanished meanwhile. */
+  private boolean tryOnCluster() throws IOException {
+    try {
+      workOnCluster();
+      return true;
+    } catch (IOException | Stop | ClusterFailure | KafkaException e) {
+      if (run.arguments.onlyWrites() || !vanished.explainFailure()) {
+        throw e;
+      }
+      run.log.add("stop", Stop.of(e).getMessage());
+      return false;
+    }
+  }
+
+  private void workOnCluster() throws IOException {
+    Arguments arguments = run.arguments;
     open();
     if (arguments.onlyWrites()) {
       tasks.writes.onlyWrite();
       return;
     }
-    finishInterruptedRebuild();
     if (arguments.restores()) {
-      tasks.undoing.giveUp();
+      tasks.undoing.giveUp(this::finishInterruptedRebuild);
       return;
+    }
+    finishInterruptedRebuild();
+    if (vanished.isWholePlanGone()) {
+      if (run.acts()) {
+        tasks.undoing.undo(List.of());
+      }
+      throw vanished.nothingToRepair();
     }
     if (!run.notes().isDone(Verification.COMPARED)) {
       new Rights(run).check();
       finishUnnotedRebuild();
     }
     tasks.postponement.postponeForStoppedBrokers();
+    if (!run.notes().isDone(Verification.COMPARED)) {
+      tasks.obstacles.checkPlan(tasks.postponement.postponed());
+    }
     doSteps();
     tasks.undoing.finishRounds();
     tasks.verification.checkAgainIfReplicaReturned();
@@ -120,10 +157,7 @@ final class PlanJob implements Job {
   }
 
   private void open() throws IOException {
-    run.connect();
-    run.openState();
     run.picture.checkTopics();
-    run.state().forgetRecreatedTopics(run.picture.topics());
     // A record of an interrupted run may hide a producer's record, which compaction would then
     // remove.
     for (Path journal : run.state().allJournals()) {
@@ -146,6 +180,7 @@ final class PlanJob implements Job {
   /** The backup and the saved keys mean nothing for a replica that is gone, so this comes first. */
   private void finishUnnotedRebuild() throws IOException {
     tasks.unnoted.missingInWords().forEach(run.operator::say);
+    tasks.unnoted.uncleanElectionsInWords().forEach(run.operator::say);
     tasks
         .unnoted
         .throttleInWords()
@@ -278,7 +313,7 @@ final class PlanJob implements Job {
     } else if (run.operator.omissions() == omissions
         && !REPEATED.contains(step.task())
         && !(tasks.postponement.hasHeldBack()
-            && !(Postponement.isOfNothing(step) && step.exportOptions().isEmpty()))) {
+            && !(step.namesNothing() && step.exportOptions().isEmpty()))) {
       run.notes().markDone(step.number());
     }
   }
@@ -298,6 +333,7 @@ final class PlanJob implements Job {
     Operator operator = run.operator;
     operator.say("");
     run.plan.omissions().forEach(operator::leaveOut);
+    vanished.leaveOut();
     boolean isWhole = operator.omissions() == 0;
     if (!run.acts()) {
       if (run.arguments.address().isEmpty()) {

@@ -76,16 +76,12 @@ final class Postponement {
                 Task.RESUME_AFTER_MARKER_AND_COMPARISON,
                 Task.RESUME_RECONCILIATION)
             .contains(step.task());
-    if (postponed.isEmpty() || isOfNothing(step)) {
+    if (postponed.isEmpty() || step.namesNothing()) {
       return Optional.of(step);
     }
     return Optional.of(
             step.only(each -> !postponed.contains(each), topic -> !resumes || isFinished(topic)))
-        .filter(rest -> !isOfNothing(rest));
-  }
-
-  static boolean isOfNothing(Step step) {
-    return step.targets().isEmpty() && step.topics().isEmpty();
+        .filter(rest -> !rest.namesNothing());
   }
 
   /**

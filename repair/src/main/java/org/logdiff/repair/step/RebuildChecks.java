@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.logdiff.analysis.evidence.words.Figures;
@@ -50,6 +51,12 @@ record RebuildChecks(Run run) {
       throw new Stop("a log dir of broker " + broker + " is offline. Repair that first.");
     }
     return logDirs.sizesInBytes().keySet();
+  }
+
+  String progress(Map<Integer, List<TopicPartition>> byBroker) {
+    return byBroker.entrySet().stream()
+        .map(each -> progress(each.getKey(), each.getValue()))
+        .collect(Collectors.joining(" "));
   }
 
   /** How far a broker has got with its copies. The bytes need Describe on the cluster. */

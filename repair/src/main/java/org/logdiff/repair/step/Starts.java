@@ -29,6 +29,7 @@ record Starts(
     Backups backups,
     Pause pause,
     Throttle throttle,
+    UncleanElections elections,
     RebuildChecks checks) {
 
   private static final String MOVED = " moved";
@@ -57,12 +58,15 @@ record Starts(
     if (!run.notes().isDone(step.number() + CHECKED)) {
       checkStart(broker);
       if (run.acts()) {
+        run.rememberRepair();
         throttle.limitReplicas(broker, List.copyOf(rebuilds.keySet()));
         checkCannotLead(broker, rebuilds);
         pause.check();
+        elections.noteHighWatermarks(rebuilds.keySet());
       }
       run.notes().markDone(step.number() + CHECKED);
     }
+    elections.switchOff(rebuilds.keySet());
     awaitStart(broker, List.copyOf(rebuilds.keySet()), rebuilds);
     run.notes()
         .note(
@@ -199,13 +203,19 @@ record Starts(
         "broker " + broker + " is in the ISR",
         () -> isInSync(broker, partitions, rebuilds),
         () -> checks.progress(broker, partitions));
-    throttle.remove();
+    throttle.removeIfPossible();
+    for (String topic : Lists.topics(rebuilds.keySet())) {
+      elections.restore(topic);
+    }
   }
 
   private boolean isInSync(
       int broker, List<TopicPartition> partitions, Map<TopicPartition, Step.Copying> rebuilds)
       throws IOException {
     run.picture.look();
+    rebuilds.forEach(
+        (partition, planned) -> elections.checkCopy(partition, broker, planned.sources()));
+    elections.renew(rebuilds.keySet());
     pause.renew();
     List<TopicPartition> copying =
         Lists.those(

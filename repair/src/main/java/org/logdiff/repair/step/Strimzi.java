@@ -58,10 +58,7 @@ record Strimzi(Run run) {
     if (namespace == null) {
       return;
     }
-    JsonNode items =
-        new ObjectMapper()
-            .readTree(kubectl(namespace, "get", KIND, "--output", "json"))
-            .path("items");
+    JsonNode items = resourcesIn(namespace);
     for (String topic : topics) {
       String id = run.picture.topics().get(topic).id();
       List<JsonNode> resources =
@@ -118,21 +115,38 @@ record Strimzi(Run run) {
     return resource.at("/metadata/name").asText();
   }
 
-  void resume(Collection<String> topics) throws IOException {
+  void resume(Collection<String> topics, Attempts attempts) {
     for (Notes.Line line :
         Lists.those(run.state().resources.lines(), each -> topics.contains(each.topic()))) {
-      String name = line.field(2);
-      String earlier = line.from(3).text();
-      if (name.equals(BY_HAND)) {
-        run.operator.say(
-            "  %s: now remove the annotation %s that you gave its KafkaTopic."
-                .formatted(line.topic(), PAUSE));
-      } else {
-        run.operator.say("  %s: KafkaTopic %s is reconciled again".formatted(line.topic(), name));
-        change(line.field(1), name, PAUSE + (earlier.isEmpty() ? "-" : "=" + earlier));
-      }
+      attempts.make(() -> {
+        resume(line);
+        run.state().resources.forget(line::equals);
+      });
     }
-    run.state().resources.forgetTopics(topics);
+  }
+
+  /** A resource that is gone, or whose annotation somebody else has changed, is left alone. */
+  private void resume(Notes.Line line) throws IOException {
+    String namespace = line.field(1);
+    String name = line.field(2);
+    String earlier = line.from(3).text();
+    if (name.equals(BY_HAND)) {
+      run.operator.say(
+          "  %s: now remove the annotation %s that you gave its KafkaTopic."
+              .formatted(line.topic(), PAUSE));
+    } else if (resourcesIn(namespace)
+        .valueStream()
+        .filter(each -> nameOf(each).equals(name))
+        .anyMatch(each -> each.at("/metadata/annotations").path(PAUSE).asText().equals("true"))) {
+      run.operator.say("  %s: KafkaTopic %s is reconciled again".formatted(line.topic(), name));
+      change(namespace, name, PAUSE + (earlier.isEmpty() ? "-" : "=" + earlier));
+    }
+  }
+
+  private JsonNode resourcesIn(String namespace) throws IOException {
+    return new ObjectMapper()
+        .readTree(kubectl(namespace, "get", KIND, "--output", "json"))
+        .path("items");
   }
 
   private void change(String namespace, String name, String annotation) {

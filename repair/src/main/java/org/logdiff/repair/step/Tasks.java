@@ -21,6 +21,7 @@ final class Tasks {
   final Look look;
   final Pause pause;
   final Verification verification;
+  final Obstacles obstacles;
 
   private final Run run;
 
@@ -57,7 +58,9 @@ final class Tasks {
         new Questions(run, values, look, gate, routing, leadership, rebuildGate, postponement);
     writes = new KeyWrites(run, values, look, proof, gate, pause);
     RebuildChecks checks = new RebuildChecks(run);
-    readmission = new Readmission(run, leadership, pause, throttle, checks);
+    UncleanElections elections = new UncleanElections(run);
+    obstacles = new Obstacles(run);
+    readmission = new Readmission(run, leadership, pause, throttle, elections, checks);
     reassignments =
         new Reassignments(
             run,
@@ -69,13 +72,24 @@ final class Tasks {
             throttle,
             leadership,
             readmission,
+            elections,
+            obstacles,
             checks);
-    starts = new Starts(run, routing, rebuildGate, backups, pause, throttle, checks);
+    starts = new Starts(run, routing, rebuildGate, backups, pause, throttle, elections, checks);
     byHand = new ByHand(run, pause, routing, rebuildGate, postponement);
     verification = new Verification(run, postponement, fetches, proof);
     unnoted = new UnnotedChanges(run, readmission, pause, throttle);
     undoing =
-        new Undoing(run, verification, pause, strimzi, throttle, leadership, postponement, unnoted);
+        new Undoing(
+            run,
+            verification,
+            pause,
+            strimzi,
+            throttle,
+            elections,
+            leadership,
+            postponement,
+            unnoted);
   }
 
   void carryOut(Step step) throws IOException {

@@ -25,6 +25,7 @@ record Undoing(
     Pause pause,
     Strimzi strimzi,
     Throttle throttle,
+    UncleanElections elections,
     Leadership leadership,
     Postponement postponement,
     UnnotedChanges unnoted) {
@@ -59,9 +60,7 @@ record Undoing(
     verification.check();
     Map<TopicPartition, List<Integer>> earlier = run.state().order.listsOf(visibleTopics());
     earlier.keySet().removeIf(each -> !postponement.isFinished(each));
-    if (earlier.isEmpty()) {
-      run.operator.say("No earlier order of these replicas is noted, so their order stays.");
-    } else if (run.acts() || run.picture.areAllInSync(earlier.keySet())) {
+    if (run.acts() || run.picture.areAllInSync(earlier.keySet())) {
       leadership.restore(earlier, Leadership.Purpose.REPAIR);
     } else {
       run.operator.say(
@@ -103,47 +102,89 @@ record Undoing(
   }
 
   /** For --restore. It goes by the notes, and by what the cluster shows of this plan. */
-  void giveUp() throws IOException {
+  void giveUp(Attempts.Action finishRebuild) throws IOException {
+    Attempts attempts = new Attempts();
+    attempts.make(finishRebuild);
+    if (run.state().rebuild.isEmpty()) {
+      attempts.make(this::addUnnotedReplicas);
+    }
+    attempts.make(() -> undoAll(attempts));
+    attempts.check();
+  }
+
+  private void addUnnotedReplicas() throws IOException {
     List<String> missing = unnoted.missingInWords();
     missing.forEach(run.operator::say);
     if (!missing.isEmpty() && !unnoted.addMissingReplicas()) {
       run.operator.say("The missing replicas are not added without the answer yes.");
     }
+  }
+
+  /** A topic whose rebuild is not finished keeps what protects the copy. */
+  private void undoAll(Attempts attempts) throws IOException {
+    List<String> copying = run.state().rebuild.topics();
+    List<String> topics = Lists.except(visibleTopics(), copying);
+    if (topics.isEmpty() && !copying.isEmpty()) {
+      return;
+    }
+    unnoted.uncleanElectionsInWords().forEach(run.operator::say);
     List<String> found = unnoted.settingsInWords();
     List<String> left = unnoted.beyondUndoing();
-    List<String> paused = unnoted.pausedTopics();
+    List<String> paused = Lists.except(unnoted.pausedTopics(), copying);
     Map<TopicPartition, List<Integer>> orders = unnoted.earlierOrders();
+    orders.keySet().removeIf(each -> copying.contains(each.topic()));
     left.forEach(run.operator::leaveOut);
     if (!found.isEmpty()) {
       run.operator.say("The cluster shows these changes, which no script has noted here:");
       found.forEach(line -> run.operator.say("  " + line));
       unnoted.checkNotReassigned();
     }
-    if (!found.isEmpty() || run.state().hasChangesIn(visibleTopics())) {
+    if (!found.isEmpty() || run.state().hasChangesIn(topics)) {
       leftChanges().forEach(run.operator::say);
       run.operator.confirm(
           "Unless the replicas are repaired, a wrong one can lead again, and compaction can remove what it still lacks. Undo these changes now?");
     }
-    leadership.restore(orders, Leadership.Purpose.UNDO);
-    undo(visibleTopics());
-    pause.end(paused, unnoted.lagsBeforePause());
-    run.operator.say(
-        left.isEmpty()
-            ? "The changes that the scripts have noted, or that the cluster shows of this plan, are undone."
-            : "Not everything is undone: see to what is left out above.");
+    attempts.make(() -> leadership.restore(orders, Leadership.Purpose.UNDO));
+    attempts.make(() -> undo(topics));
+    attempts.make(() -> pause.end(paused, unnoted.lagsBeforePause()));
+    if (attempts.haveSucceeded()) {
+      run.operator.say(
+          left.isEmpty()
+              ? "The changes that the scripts have noted, or that the cluster shows of this plan, are undone."
+              : "Not everything is undone: see to what is left out above.");
+    }
   }
 
-  /** Undoes what any round has changed in these topics. */
-  void undo(Collection<String> topics) throws IOException {
+  /**
+   * Undoes what any round has changed in these topics. Each change is undone by itself, and one
+   * that fails stays noted, and stops the run afterwards.
+   */
+  void undo(Collection<String> all) throws IOException {
     State state = run.state();
+    List<String> topics = Lists.except(all, state.rebuild.topics());
+    Attempts attempts = new Attempts();
     pause.relyOn(List.of());
-    throttle.remove();
-    leadership.restore(state.order.listsOf(topics), Leadership.Purpose.UNDO);
-    pause.end(Lists.those(state.paused.topics(), topics::contains), Map.of());
-    strimzi.resume(topics);
-    verification.checkReplication(topics);
+    if (state.rebuild.isEmpty()) {
+      throttle.remove(attempts);
+    }
+    for (String topic : Lists.those(state.unclean.topics(), topics::contains)) {
+      attempts.make(() -> elections.restore(topic));
+    }
+    attempts.make(() -> leadership.restore(state.order.listsOf(topics), Leadership.Purpose.UNDO));
+    for (String topic : Lists.those(state.paused.topics(), topics::contains)) {
+      attempts.make(() -> pause.end(List.of(topic), Map.of()));
+    }
+    strimzi.resume(topics, attempts);
+    attempts.make(() -> verification.checkReplication(topics));
+    attempts.check();
     for (Notes each :
-        List.of(state.replicas, state.repairing, state.unproven, state.folders, state.topics)) {
+        List.of(
+            state.highWatermarks,
+            state.replicas,
+            state.repairing,
+            state.unproven,
+            state.folders,
+            state.topics)) {
       each.forgetTopics(topics);
     }
   }
@@ -161,13 +202,21 @@ record Undoing(
     }
     if (!state.rebuild.isEmpty()) {
       lines.add(
-          "A rebuild is not finished: %s can have a replica too few. Run this script again, with the address of a running broker."
-              .formatted(Lists.names(state.rebuild.partitions())));
+          "A rebuild is not finished: %s can have %s. Run this script again, with the address of a running broker."
+              .formatted(
+                  Lists.names(state.rebuild.partitions()),
+                  state.spares.isEmpty() ? "a replica too few" : "a replica on another broker"));
     }
     run.picture.failingWrites().ifPresent(lines::add);
     int before = lines.size();
     if (!state.throttle.isEmpty()) {
       lines.add("The replication throttle is still set.");
+    }
+    if (!state.unclean.isEmpty()) {
+      lines.add(
+          "Unclean leader elections are still switched off: "
+              + String.join(", ", state.unclean.topics())
+              + ".");
     }
     if (!state.paused.isEmpty()) {
       lines.add(

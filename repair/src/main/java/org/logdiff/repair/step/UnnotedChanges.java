@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.compare.script.Step;
 import org.logdiff.cli.compare.script.Task;
+import org.logdiff.repair.cluster.TopicState;
 import org.logdiff.repair.run.Lists;
 import org.logdiff.repair.run.Notes;
 import org.logdiff.repair.run.Run;
@@ -45,18 +46,40 @@ record UnnotedChanges(Run run, Readmission readmission, Pause pause, Throttle th
         .filter(each -> !noted.contains(each.partition()))
         .filter(each -> !rebuilt.getOrDefault(each.partition(), Set.of()).contains(each.broker()))
         .filter(each -> !replicasOf(each.partition()).contains(each.broker()))
-        .filter(each ->
-            replicasOf(each.partition()).size()
-                < Math.max(each.planned().assigned().size(), each.planned().sources().size() + 1))
+        .filter(each -> isShort(each) || spareOf(each).isPresent())
         .toList();
+  }
+
+  private boolean isShort(Replica replica) {
+    Step.Copying planned = replica.planned();
+    return replicasOf(replica.partition()).size()
+        < Math.max(planned.assigned().size(), planned.sources().size() + 1);
+  }
+
+  /**
+   * The one broker that has taken the replica's place. Only another run's pause distinguishes that
+   * from a move on purpose, if the plan has a pause.
+   */
+  private Optional<Integer> spareOf(Replica replica) {
+    String topic = replica.partition().topic();
+    List<Integer> assigned = replica.planned().assigned();
+    List<Integer> present = replicasOf(replica.partition());
+    List<Integer> added = Lists.except(present, assigned);
+    boolean mayBeOfOtherRun =
+        !topicsOf(Task.PAUSE_COMPACTION).contains(topic)
+            || (pause.isOwn(topic) && !pause.isNoted(topic));
+    return mayBeOfOtherRun && added.size() == 1 && present.size() == assigned.size()
+        ? Optional.of(added.getFirst())
+        : Optional.empty();
   }
 
   List<String> missingInWords() {
     return missing().stream()
         .map(each ->
-            "%s is short of the replica on broker %s: it has the replicas %s%s."
+            "%s %s the replica on broker %s: it has the replicas %s%s."
                 .formatted(
                     each.partition(),
+                    isShort(each) ? "is short of" : "has another in place of",
                     each.broker(),
                     Lists.ids(replicasOf(each.partition())),
                     each.planned().assigned().isEmpty()
@@ -73,9 +96,7 @@ record UnnotedChanges(Run run, Readmission readmission, Pause pause, Throttle th
   boolean addMissingReplicas() throws IOException {
     Map<Integer, List<Replica>> byBroker = new LinkedHashMap<>();
     for (Replica each : missing()) {
-      List<Integer> assigned = each.planned().assigned();
-      if (Lists.haveSameMembers(
-          replicasOf(each.partition()), Lists.except(assigned, List.of(each.broker())))) {
+      if (Lists.haveSameMembers(replicasOf(each.partition()), entry(each).withoutBroker())) {
         byBroker.computeIfAbsent(each.broker(), _ -> new ArrayList<>()).add(each);
       }
     }
@@ -102,6 +123,7 @@ record UnnotedChanges(Run run, Readmission readmission, Pause pause, Throttle th
       return false;
     }
     pause.noticeOtherRun();
+    List<Readmission.Entry> entries = replicas.stream().map(this::entry).toList();
     if (run.acts()) {
       run.state().replicas.rememberLists(earlier);
       run.rememberRepair();
@@ -110,8 +132,7 @@ record UnnotedChanges(Run run, Readmission readmission, Pause pause, Throttle th
       throttle.limitReplicas(broker, partitions);
       throttle.limitBroker(broker);
     }
-    run.state().setDropped(false);
-    run.state().rebuild.replace(replicas.stream().map(each -> entry(each).line()).toList());
+    readmission.note(entries);
     readmission.takeOver(
         Lists.those(topicsOf(Task.PAUSE_COMPACTION), Lists.topics(partitions)::contains));
     return true;
@@ -123,6 +144,7 @@ record UnnotedChanges(Run run, Readmission readmission, Pause pause, Throttle th
         partition,
         run.picture.topics().get(partition.topic()).id(),
         replica.broker(),
+        spareOf(replica),
         replica.planned().sources(),
         replica.planned().assigned(),
         Notes.Line.of(run.notes().planId(), replica.step(), partition, replica.broker()));
@@ -210,6 +232,23 @@ record UnnotedChanges(Run run, Readmission readmission, Pause pause, Throttle th
             .distinct()
             .toList();
     return throttled.isEmpty() ? Optional.empty() : Optional.of(Throttle.leftInWords(throttled));
+  }
+
+  /** Nothing shows whether the other run has set this value, or the topic's owner. */
+  List<String> uncleanElectionsInWords() {
+    return Lists.except(pausedTopics(), run.state().unclean.topics()).stream()
+        .filter(topic ->
+            "false"
+                .equals(
+                    run.picture
+                        .topics()
+                        .get(topic)
+                        .ownSettings()
+                        .get(TopicState.UNCLEAN_ELECTIONS)))
+        .map(topic ->
+            "%s has %s=false, and keeps it. If it was true before the repair, another run has switched it off for a copy."
+                .formatted(topic, TopicState.UNCLEAN_ELECTIONS))
+        .toList();
   }
 
   /** Another run may still be copying. */

@@ -63,6 +63,11 @@ public final class ModelLeaders implements Leaders {
     }
   }
 
+  /** As after an unclean election. */
+  public void cutAt(long offset) {
+    highWatermark = offset;
+  }
+
   /** As a cleaner does. */
   public void remove(String topic, long offset) {
     if (offset < log(topic).size()) {

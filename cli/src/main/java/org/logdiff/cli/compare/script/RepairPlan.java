@@ -1,9 +1,14 @@
 package org.logdiff.cli.compare.script;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.advice.repair.ProposalRuns;
 import org.logdiff.analysis.advice.repair.RepairScope;
@@ -167,6 +172,46 @@ public record RepairPlan(
       Ruling.Ground chosenBy,
       List<String> streamsReaders,
       Map<TopicPartition, Long> searchedUpTo) {}
+
+  /** The plan for the other topics, without the steps that concern only these. */
+  public RepairPlan without(Set<String> topics) {
+    Predicate<TopicPartition> stays = each -> !topics.contains(each.topic());
+    UnaryOperator<List<TopicPartition>> rest = all -> all.stream().filter(stays).toList();
+    Map<String, String> topicIds = new LinkedHashMap<>(origin.topicIds());
+    topicIds.keySet().removeAll(topics);
+    List<Step> fewer = new ArrayList<>();
+    for (Step step : steps) {
+      Step narrowed = step.only(stays, topic -> !topics.contains(topic));
+      if (step.namesNothing() || !narrowed.namesNothing()) {
+        fewer.add(narrowed);
+      }
+    }
+    return new RepairPlan(
+        kind,
+        new Origin(
+            origin.planId(),
+            origin.madeAt(),
+            origin.seenAt(),
+            origin.clusterId(),
+            topicIds,
+            origin.partitionsAtCreation(),
+            origin.statements(),
+            origin.schemaOptions(),
+            origin.stateFile()),
+        fewer,
+        Step.only(keys, stays),
+        Step.only(rebuilds, stays),
+        Step.only(samples, stays),
+        new Rounds(
+            rest.apply(rounds.repaired()),
+            rest.apply(rounds.waitingForAnswer()),
+            rest.apply(rounds.needingAllBrokers()),
+            rest.apply(rounds.leftAlone()),
+            rounds.startedBrokers()),
+        deletions,
+        otherWays,
+        omissions);
+  }
 
   /** The partitions whose keys go through the gate before they are rebuilt. */
   public List<TopicPartition> gatedPartitions() {

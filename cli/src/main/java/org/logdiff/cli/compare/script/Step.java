@@ -73,6 +73,11 @@ public record Step(
         .toList();
   }
 
+  /** Whether it names neither a partition nor a topic. */
+  public boolean namesNothing() {
+    return targets().isEmpty() && topics.isEmpty();
+  }
+
   /** The same step for some of its partitions and topics. */
   public Step only(Predicate<TopicPartition> partition, Predicate<String> topic) {
     return new Step(
@@ -91,7 +96,7 @@ public record Step(
         text);
   }
 
-  private static <T> Map<TopicPartition, T> only(
+  static <T> Map<TopicPartition, T> only(
       Map<TopicPartition, T> all, Predicate<TopicPartition> which) {
     Map<TopicPartition, T> some = new LinkedHashMap<>(all);
     some.keySet().removeIf(which.negate());
