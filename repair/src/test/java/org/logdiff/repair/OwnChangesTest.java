@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.evidence.config.CompactionPause;
+import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.samples.Effort;
 
 /**
@@ -94,6 +96,30 @@ class OwnChangesTest {
       assertAsBefore(foo, run.never("Stopped").never("is still"));
       assertEquals(List.of(1), foo.copiedLeaders, run.said());
       assertTrue(run.said().contains("bar, which is gone") || change >= changes - 2, run.said());
+    }
+  }
+
+  @Test
+  void aTopicMayVanishWhileTheOwnersFillInTheTable() throws Exception {
+    try (MockIncident incident = new MockIncident(directory, new Random(1))) {
+      ProtocolMock.Topic bar = incident.brokers.createTopic("bar", 1);
+      incident.cluster.topic("bar").id = bar.id().toString();
+      incident.cluster.topic("bar").leader = 1;
+      ProtocolMock.Partition log = bar.partitions().getFirst();
+      log.append("7", "saved", 2);
+      log.skipOffset();
+      log.append("8", "value");
+      incident.cluster.leaders.skipTo("bar", log.endOffset());
+      incident.cluster.leaders.skipTo("foo", incident.log.endOffset());
+      incident.compare();
+      incident.tools.run("script", "", "--execute", Host.SERVER).ends(1, "grow: bar, foo");
+
+      incident.cluster.topics.remove("bar");
+      incident.brokers.deleteTopic("bar");
+      String table = incident.table(incident.live::contains);
+      assertTrue(table.contains("bar,0,"), table);
+      incident.answer(table, "approve\n").ends(1, "bar, which is gone").never("Stopped");
+      assertTrue(incident.isRight());
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.compare.script.Step;
 import org.logdiff.repair.cluster.ClusterFailure;
@@ -213,13 +214,19 @@ record Leadership(Run run, Postponement postponement) {
       return;
     }
     run.picture.lookUntil(() -> run.picture.areAllInSync(earlier.keySet()));
+    Map<TopicPartition, List<List<Integer>>> own =
+        run.state().moved.lines().stream()
+            .collect(
+                Collectors.groupingBy(
+                    Notes.Line::partition,
+                    Collectors.mapping(line -> line.ids(2), Collectors.toList())));
     Set<TopicPartition> waiting = new LinkedHashSet<>();
     Map<TopicPartition, List<Integer>> orders = new LinkedHashMap<>();
     earlier.forEach((partition, order) -> {
       PartitionState now = run.picture.of(partition);
       if (!now.isWhollyInSync()) {
         waiting.add(partition);
-      } else if (!isOwnOrder(partition, order)) {
+      } else if (!isOwnOrder(now.replicas(), order, own.getOrDefault(partition, List.of()))) {
         run.operator.warn(
             "%s has moved from %s to %s meanwhile, and stays so."
                 .formatted(partition, Lists.ids(order), Lists.ids(now.replicas())));
@@ -243,13 +250,8 @@ record Leadership(Run run, Postponement postponement) {
   }
 
   /** Earlier releases did not note the orders that they set, so any order may be theirs. */
-  private boolean isOwnOrder(TopicPartition partition, List<Integer> earlier) {
-    List<Integer> present = run.picture.of(partition).replicas();
-    List<List<Integer>> own =
-        run.state().moved.lines().stream()
-            .filter(line -> line.partition().equals(partition))
-            .map(line -> line.ids(2))
-            .toList();
+  private static boolean isOwnOrder(
+      List<Integer> present, List<Integer> earlier, List<List<Integer>> own) {
     return Lists.haveSameMembers(present, earlier)
         && (own.isEmpty() || own.contains(present) || present.equals(earlier));
   }
