@@ -108,8 +108,11 @@ public final class GatedRebuildsTrial {
     String said =
         tools.start("bash plan.sh --execute").ends(0, "the replica of broker 2 is saved in");
     expect(false, said.contains("Type "), "whether a proven rebuild asks anything");
-    tools.run("grep 'billing.*offset 2' rebuild.*.jsonl && grep billing rebuild.*.change.csv");
-    tools.start("\"$LOGDIFF\" backup.*/broker-? -p foo-0").ends(1, "damaged-batch on broker 2");
+    tools.run(
+        "cd repair-*; grep 'billing.*offset 2' rebuild.*.jsonl && grep billing rebuild.*.change.csv");
+    tools
+        .start("\"$LOGDIFF\" repair-*/backup/broker-? -p foo-0")
+        .ends(1, "damaged-batch on broker 2");
     System.out.println(
         "PASSED: the removed offset and the damaged replica are saved, without a question");
   }

@@ -3,6 +3,7 @@ package org.logdiff.brokers.trial;
 import static org.logdiff.brokers.trial.RepairTrial.expect;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,8 +129,11 @@ public final class KilledRepairTrial {
     }
     losses.writeScripts();
     script("", UNDISTURBED, ".sh " + EXECUTE).ends(0, "The plan is carried out");
-    expect(STEPS, logged(UNDISTURBED, "step").size(), "the steps of a repair");
-    expect(CHANGES, logged(UNDISTURBED, "change").size(), "the changes of a repair");
+    // Only a run without a cluster prints the steps that have nothing to do.
+    String shown = tools.run("env -u BOOTSTRAP_SERVER bash " + UNDISTURBED + ".sh");
+    expect(
+        STEPS, (int) shown.lines().filter(line -> line.startsWith("Step ")).count(), "the steps");
+    expect(CHANGES, loggedChanges(UNDISTURBED).size(), "the changes of a repair");
 
     Map<Kill, List<Integer>> correct = new LinkedHashMap<>();
     List<String> failures = new ArrayList<>();
@@ -163,7 +167,7 @@ public final class KilledRepairTrial {
     } else {
       hold.kill();
     }
-    boolean isLogGone = logged(topic, "change").size() >= TAKEN_OUT;
+    boolean isLogGone = loggedChanges(topic).size() >= TAKEN_OUT;
     losses.write(List.of(kill.partition()));
     switch (kill.way()) {
       case SAME_SCRIPT -> script("", topic, ".sh " + EXECUTE).ends(0, "The plan is carried out");
@@ -191,9 +195,11 @@ public final class KilledRepairTrial {
     return tools.start("%sSTATE_DIR=$PWD/%s bash %2$s%s".formatted(variable, topic, rest));
   }
 
-  private List<String> logged(String topic, String kind) throws IOException {
-    return Files.readAllLines(work.resolve(topic).resolve("repair.log")).stream()
-        .filter(line -> line.matches("[^a-z]* " + kind + ": .*"))
-        .toList();
+  private List<String> loggedChanges(String topic) throws IOException {
+    try (DirectoryStream<Path> folders = Files.newDirectoryStream(work, "repair-" + topic + "-*")) {
+      return Files.readAllLines(folders.iterator().next().resolve("repair.log")).stream()
+          .filter(line -> line.matches("[^a-z]* change: .*"))
+          .toList();
+    }
   }
 }

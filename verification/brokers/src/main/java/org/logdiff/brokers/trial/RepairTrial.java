@@ -264,7 +264,7 @@ public final class RepairTrial {
     tools.start("bash all.sh --execute").ends(0, "carried out");
     before.expectIn(stage.control(), "after the repair");
     compare("", 0);
-    tools.start("bash all.sh --execute").ends(0, "Done in an earlier run");
+    tools.start("bash all.sh --execute").ends(0, "carried out");
     pass(
         "one script, killed between its two reassignments and run again, repairs all the rest;"
             + " replicas and settings are as before, and a comparison is clean");
@@ -274,7 +274,9 @@ public final class RepairTrial {
   private void repeatOnAnotherHost() throws Exception {
     ClusterShape before = ClusterShape.of(stage.control());
     Map<Path, FileTime> created = creationTimes();
-    tools.start("STATE_DIR=$PWD/other-host bash all.sh --execute").ends(0, "are not rebuilt");
+    tools
+        .start("STATE_DIR=$PWD/other-host bash all.sh --execute")
+        .ends(0, "Nothing is left to repair");
     expect(created, creationTimes(), "the times at which the replicas were created");
     before.expectIn(stage.control(), "after the finished plan");
     compare("", 0);

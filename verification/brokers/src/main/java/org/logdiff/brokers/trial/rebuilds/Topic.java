@@ -45,7 +45,7 @@ final class Topic {
     this.replicas = replicas;
     partition = new TopicPartition(name, 0);
     settings = Stage.compacted();
-    settings.put("min.cleanable.dirty.ratio", "0");
+    settings.put("min.cleanable.dirty.ratio", "0.0");
     settings.putAll(more);
     site.control.createTopic(name, Map.of(0, replicas), settings);
     write(keys("live", 20), "value");
