@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -103,6 +104,7 @@ final class ModelCluster implements Outside, Cluster {
   UnaryOperator<PartitionState> shown = UnaryOperator.identity();
 
   UnaryOperator<LogDirs> shownLogDirs = UnaryOperator.identity();
+  Consumer<String> beforeCall = _ -> {};
   Runnable afterMove = () -> {};
   Runnable whileSleeping = () -> {};
   String id = ID;
@@ -228,6 +230,7 @@ final class ModelCluster implements Outside, Cluster {
 
   /** Notes a call, and returns what a test has put in place of its answer. */
   private Optional<Answer> begin(String call) {
+    beforeCall.accept(call);
     calls.add(call);
     if (!isKilledAfterCall) {
       dieIfDue();
@@ -242,9 +245,13 @@ final class ModelCluster implements Outside, Cluster {
 
   private void dieIfDue() {
     if (calls.size() == killAtCall) {
-      wasKilled = true;
-      throw new UnknownError("killed");
+      killProgram();
     }
+  }
+
+  void killProgram() {
+    wasKilled = true;
+    throw new UnknownError("killed");
   }
 
   private void request(String call) {

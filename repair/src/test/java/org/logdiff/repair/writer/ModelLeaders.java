@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -51,6 +52,10 @@ public final class ModelLeaders implements Leaders {
   public long lowestReadOffset = Long.MAX_VALUE;
 
   public String topicId = "first";
+
+  /** Empty for a topic that does not exist. */
+  public Function<String, Optional<String>> idOfTopic = _ -> Optional.of(topicId);
+
   private final Map<String, List<Entry>> logs = new HashMap<>();
 
   private List<Entry> log(String topic) {
@@ -66,6 +71,14 @@ public final class ModelLeaders implements Leaders {
   /** As after an unclean election. */
   public void cutAt(long offset) {
     highWatermark = offset;
+  }
+
+  /** For a log that another model keeps. */
+  public void replaceLog(String topic, Map<Long, Message> committed, long endOffset) {
+    log(topic).clear();
+    for (long offset = 0; offset < endOffset; offset++) {
+      log(topic).add(new Entry(committed.get(offset), Fate.COMMITTED));
+    }
   }
 
   /** As a cleaner does. */
@@ -118,7 +131,7 @@ public final class ModelLeaders implements Leaders {
 
   @Override
   public Optional<TopicRules> describe(String topic) {
-    return Optional.of(new TopicRules(topicId, mayWrite.test(topic), settings));
+    return idOfTopic.apply(topic).map(id -> new TopicRules(id, mayWrite.test(topic), settings));
   }
 
   @Override

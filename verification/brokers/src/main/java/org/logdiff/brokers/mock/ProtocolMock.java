@@ -99,6 +99,10 @@ public final class ProtocolMock implements AutoCloseable {
      */
     private final Map<Integer, Long> leftLogs = new ConcurrentHashMap<>();
 
+    /** By node id, the offset from which a replica outside the ISR has yet to fetch. */
+    private final Map<Integer, Long> fetchOffsets = new ConcurrentHashMap<>();
+
+    private final Map<Integer, Long> servedBytes = new ConcurrentHashMap<>();
     private final Set<Integer> stopped;
 
     private Partition(List<Integer> replicas, Set<Integer> stopped) {
@@ -150,6 +154,55 @@ public final class ProtocolMock implements AutoCloseable {
       deleteUnassignedLogs();
     }
 
+    /**
+     * Takes the state from a test that has its own controller. A replica outside the ISR gets no
+     * records until {@link #replicate}. If such a replica leads, the log ends where its copy ends.
+     */
+    public synchronized void setState(int newLeader, List<Integer> nodes, List<Integer> inSync) {
+      for (int node : nodes) {
+        if (!replicas.contains(node) && !logs.containsKey(node)) {
+          fetchOffsets.put(node, 0L);
+        }
+      }
+      for (int node : replicas) {
+        if (!inSync.contains(node)) {
+          fetchOffsets.putIfAbsent(node, endOffset);
+        }
+      }
+      if (fetchOffsets.containsKey(newLeader)) {
+        endOffset = fetchOffsets.remove(newLeader);
+        fetchOffsets.replaceAll((_, offset) -> Math.min(offset, endOffset));
+      }
+      elect(newLeader);
+      replicas = List.copyOf(nodes);
+      isr = List.copyOf(inSync);
+      logs.keySet().removeIf(node -> !replicas.contains(node) && !stopped.contains(node));
+    }
+
+    /**
+     * A follower that is behind truncates what the leader never had, and fetches up to an offset.
+     */
+    public synchronized void replicate(int node, long toOffset) {
+      long fromOffset = fetchOffsets.getOrDefault(node, Long.MAX_VALUE);
+      if (fromOffset > toOffset) {
+        return;
+      }
+      Map<Long, MemoryRecords> log = logs.computeIfAbsent(node, _ -> new ConcurrentSkipListMap<>());
+      log.keySet().removeIf(offset -> offset >= fromOffset);
+      log.putAll(new TreeMap<>(log(leader)).subMap(fromOffset, toOffset));
+      fetchOffsets.compute(node, (_, _) -> toOffset == endOffset ? null : toOffset);
+    }
+
+    /** In the order of their offsets. */
+    public List<RecordBatch> batches(int node) {
+      return log(node).values().stream().map(MemoryRecords::firstBatch).toList();
+    }
+
+    /** By node id, the bytes of all batches that clients have fetched so far. */
+    public Map<Integer, Long> servedBytes() {
+      return Map.copyOf(servedBytes);
+    }
+
     private void deleteUnassignedLogs() {
       logs.keySet().removeIf(node -> !replicas.contains(node) && !leftLogs.containsKey(node));
     }
@@ -171,9 +224,14 @@ public final class ProtocolMock implements AutoCloseable {
 
     /** The same for a key of any bytes. */
     public void append(byte[] key, String value, Integer... holders) {
-      SimpleRecord record =
+      append(
           new SimpleRecord(
-              record("", value).timestamp(), key, value.getBytes(StandardCharsets.UTF_8));
+              record("", value).timestamp(), key, value.getBytes(StandardCharsets.UTF_8)),
+          holders);
+    }
+
+    /** The same for any record. */
+    public void append(SimpleRecord record, Integer... holders) {
       add(MemoryRecords.withRecords(endOffset, Compression.NONE, 0, record), holders);
     }
 
@@ -242,7 +300,9 @@ public final class ProtocolMock implements AutoCloseable {
 
     private void add(MemoryRecords batch, Integer... holders) {
       for (int node : holders.length == 0 ? replicas : List.of(holders)) {
-        logs.computeIfAbsent(node, any -> new ConcurrentSkipListMap<>()).put(endOffset, batch);
+        if (!fetchOffsets.containsKey(node)) {
+          logs.computeIfAbsent(node, any -> new ConcurrentSkipListMap<>()).put(endOffset, batch);
+        }
       }
       skipOffset();
     }
@@ -373,6 +433,12 @@ public final class ProtocolMock implements AutoCloseable {
         each.leaderEpoch = each.leaderEpoch + 1;
       }
     }
+  }
+
+  /** Changes only the list of brokers, for a test that uses {@link Partition#setState}. */
+  public void setStopped(Set<Integer> nodes) {
+    stopped.retainAll(nodes);
+    stopped.addAll(nodes);
   }
 
   /** Every ISR is complete again. */
@@ -673,6 +739,9 @@ public final class ProtocolMock implements AutoCloseable {
     FetchRequestData.FetchTopic topic = request.topics().get(0);
     FetchRequestData.FetchPartition asked = topic.partitions().get(0);
     Partition partition = partition(topic.topic(), asked.partition());
+    MemoryRecords records =
+        from(asked.fetchOffset(), partition.log(node), asked.partitionMaxBytes());
+    partition.servedBytes.merge(node, (long) records.sizeInBytes(), Long::sum);
     FetchResponseData.PartitionData answer =
         new FetchResponseData.PartitionData()
             .setPartitionIndex(asked.partition())
@@ -680,7 +749,7 @@ public final class ProtocolMock implements AutoCloseable {
             .setHighWatermark(partition.endOffset)
             .setLastStableOffset(partition.endOffset)
             .setAbortedTransactions(abortedFrom(asked.fetchOffset(), partition.log(node)))
-            .setRecords(from(asked.fetchOffset(), partition.log(node), asked.partitionMaxBytes()));
+            .setRecords(records);
     return new FetchResponseData()
         .setResponses(
             List.of(
