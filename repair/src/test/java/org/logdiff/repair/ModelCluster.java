@@ -154,6 +154,10 @@ final class ModelCluster implements Outside, Cluster {
 
     private long copiedAtMs;
 
+    boolean hasLeader() {
+      return leader != PartitionState.NO_LEADER;
+    }
+
     boolean isBeingReassigned() {
       return !adding.isEmpty() || !removing.isEmpty();
     }
@@ -212,18 +216,35 @@ final class ModelCluster implements Outside, Cluster {
   void kill(int broker) {
     stopped.add(broker);
     for (Topic topic : topics.values()) {
-      topic.isr.remove(broker);
-      if (topic.leader == broker) {
-        topic.leader =
-            topic.replicas.stream().filter(topic.isr::contains).findFirst().orElseThrow();
+      if (topic.isr.remove(broker) && topic.isr.isEmpty()) {
+        topic.elr = List.of(broker);
       }
+      if (topic.leader == broker) {
+        elect(topic);
+      }
+    }
+  }
+
+  /** As PartitionChangeBuilder.electAnyLeader: from the ISR, from the ELR, and then uncleanly. */
+  private void elect(Topic topic) {
+    List<Integer> running = Lists.except(topic.replicas, stopped);
+    boolean mayBeUnclean = "true".equals(topic.settings.get("unclean.leader.election.enable"));
+    topic.leader =
+        Stream.of(topic.isr, topic.elr, mayBeUnclean ? running : List.of())
+            .flatMap(electable -> running.stream().filter(electable::contains))
+            .findFirst()
+            .orElse(PartitionState.NO_LEADER);
+    if (topic.hasLeader() && topic.isr.add(topic.leader)) {
+      topic.elr = List.of();
     }
   }
 
   void start(int broker) {
     stopped.remove(broker);
+    topics.values().stream().filter(topic -> !topic.hasLeader()).forEach(this::elect);
     topics.values().stream()
         .filter(topic -> topic.replicas.contains(broker) && !topic.adding.contains(broker))
+        .filter(Topic::hasLeader)
         .forEach(topic -> topic.isr.add(broker));
     topics.values().forEach(this::catchUp);
   }
@@ -414,7 +435,7 @@ final class ModelCluster implements Outside, Cluster {
 
   /** Kafka takes replicas away once the new ones are in the ISR. */
   private void catchUp(Topic topic) {
-    if (nowMs >= topic.copiedAtMs) {
+    if (nowMs >= topic.copiedAtMs && topic.hasLeader()) {
       topic.isr.addAll(Lists.except(topic.adding, stopped));
     }
     if (topic.isBeingReassigned() && topic.isr.containsAll(topic.adding)) {
@@ -429,7 +450,7 @@ final class ModelCluster implements Outside, Cluster {
     topic.removing = List.of();
     topic.fewestReplicas = Math.min(topic.fewestReplicas, topic.replicas.size());
     if (dropped.contains(topic.leader)) {
-      topic.leader = topic.replicas.stream().filter(topic.isr::contains).findFirst().orElseThrow();
+      elect(topic);
     }
   }
 
