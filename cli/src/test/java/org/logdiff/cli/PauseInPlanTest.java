@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.samples.Samples;
 
@@ -67,6 +69,17 @@ class PauseInPlanTest {
     describe("min.compaction.lag.ms=60000", "1,2,3");
     arguments.add("--plan");
     assertTrue(screen(1).contains("--add-config " + PAUSED));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"200000604800000", "400000604800000"})
+  void aMaximumThatIsLeftOfAPauseIsNotPausedTwice(String left) throws IOException {
+    copy("lost-tombstone");
+    describe("min.compaction.lag.ms=1000,max.compaction.lag.ms=" + left, "1,2,3");
+    arguments.add("--plan");
+    String plan = screen(1);
+    assertTrue(plan.contains(",max.compaction.lag.ms=200000604800000"), plan);
+    assertTrue(plan.contains("max.compaction.lag.ms=604800000,min.compaction.lag.ms=1000"), plan);
   }
 
   @Test

@@ -603,7 +603,8 @@ public final class Assessment {
         .anyMatch(setting -> Boolean.parseBoolean(setting.value()));
   }
 
-  private Stream<ReplicaEvidence.Setting> settings(ConfigKey key) {
+  /** A setting as each replica has it; empty if the evidence has no settings. */
+  public Stream<ReplicaEvidence.Setting> settings(ConfigKey key) {
     return Stream.concat(facts.comparison().settings().stream(), placement().compaction().stream())
         .filter(setting -> setting.name().equals(key.kafkaName()));
   }

@@ -1,6 +1,7 @@
 package org.logdiff.analysis.diagnosis.assess;
 
 import org.logdiff.analysis.evidence.config.CompactionPause;
+import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
@@ -17,6 +18,12 @@ public final class ReportedSettings {
         value.from(),
         value.origin() == ConfigOrigin.TOPIC,
         configuration.valueToRestore(value.key()).orElse(null));
+  }
+
+  /** The name that overrides the setting at the topic: the strongest, if the value came by that. */
+  public static String nameAtTopic(ConfigKey key, ReplicaEvidence.Setting setting) {
+    String strongest = key.topicNames().getFirst();
+    return setting.from().contains(" as " + strongest) ? strongest : key.kafkaName();
   }
 
   /** A setting of which no earlier value is known. A pause is no value to go back to. */

@@ -141,7 +141,7 @@ public enum ConfigKey {
   }
 
   /** The names at a topic, the strongest first. */
-  List<String> topicNames() {
+  public List<String> topicNames() {
     if (!isOfTopic()) {
       return List.of();
     }

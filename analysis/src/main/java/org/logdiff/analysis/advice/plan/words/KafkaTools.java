@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.RebuildBatches;
 import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.analysis.evidence.words.PosixShell;
@@ -66,6 +67,24 @@ public final class KafkaTools {
 
   public Command describeConfig(Collection<String> topics) {
     return forEach(topics, "--describe", List.of());
+  }
+
+  /** Prints some settings of each topic, also those that it inherits. */
+  Command showTopicSettings(Collection<String> topics, List<String> names) {
+    return forEach(topics, "--describe --all", List.of()).and(only(names));
+  }
+
+  /** The same for each running broker. A release that lacks a setting prints no line for it. */
+  Command showBrokerSettings(List<String> names) {
+    return tool("kafka-configs").and("--describe --all", "--entity-type brokers").and(only(names));
+  }
+
+  /** Keeps the line "All configs for ...", which names the topic or the broker. */
+  private static List<String> only(List<String> names) {
+    return Stream.concat(
+            Stream.of("| grep -o -e '^All.*'"),
+            names.stream().map(name -> "-e '^ *" + name + "=[^ ]*'"))
+        .toList();
   }
 
   /**

@@ -117,6 +117,7 @@ public final class PlanOutline {
                 action.started().isEmpty()
                     && action.leftStopped().isEmpty()
                     && !action.preconditions().contains(Precondition.SOURCE_COMPARED)
+                    && new CopySettingWords(new Subject(action)).remark().isEmpty()
                     && new Subject(action).reservation().isEmpty());
   }
 

@@ -284,8 +284,10 @@ record RebuildWords(Subject subject) {
     if (!subject.action().leftStopped().isEmpty()) {
       return advice.build();
     }
+    CopySettingWords settings = new CopySettingWords(subject);
     if (batches > 1) {
-      advice
+      settings
+          .before(advice)
           .say("Write the replica lists of all partitions.", takeOut.get(0), addAgain.get(0))
           .say(
               "Do the rest of this step %d times, for up to %d partitions each time. Set BATCH=1 first, and go on to the next number only when the broker is back in all ISRs. Write the lists of the batch."
@@ -329,8 +331,11 @@ record RebuildWords(Subject subject) {
     } else {
       advice.say(subject.checks(SAME_TOPIC_ID, REPLICAS_AS_LISTED, BROKER_RUNS), describe());
     }
-    return advice
-        .say(subject.checks(SOURCE_LEADS, MIN_ISR_HOLDS))
+    advice.say(subject.checks(SOURCE_LEADS, MIN_ISR_HOLDS));
+    if (batches <= 1) {
+      settings.before(advice);
+    }
+    advice
         .sayIf(subject.has(LIST_REPLICAS_BY_HAND), FOR_COMPLETE_LISTS)
         .say(
             "Take " + subject.broker() + " out of the replicas." + byHand("all but its id"),
@@ -352,10 +357,13 @@ record RebuildWords(Subject subject) {
         .say("Wait until it is back in the ISR.", describe())
         .asking(WAIT_UNTIL_IN_ISR)
         .ifFails(
-            "If the copying must be throttled, use the script of --plan-script with --throttle BYTES_PER_SECOND.")
+            "If the copying must be throttled, use the script of --plan-script with --throttle BYTES_PER_SECOND.");
+    return settings
+        .after(advice, batches > 1 ? "After the last batch," : "Then")
         .risk(
-            "There is one replica fewer meanwhile, so a further failure can stop writes. The broker deletes its old log, and copies the leader's faults too."
-                + ifStatementIsFalse());
+            "There is one replica fewer meanwhile, so a further failure can stop writes. With a spare broker, the script of --plan-script rebuilds without lowering the replication factor. The rebuilt broker deletes its old log, and copies the leader's faults too."
+                + ifStatementIsFalse())
+        .remarking(settings.remark());
   }
 
   /** The checks of the earlier steps' results, for both ways to rebuild. */
@@ -484,8 +492,11 @@ record RebuildWords(Subject subject) {
         HostCommands.moveReplicasAway(unconfirmed).stream()
             .map(each -> each.onlyWith(confirmation(), confirmed()))
             .toArray(Command[]::new);
-    return beforeRebuild(advice)
-        .say(subject.checks(SAME_TOPIC_ID, SOURCE_LEADS, MIN_ISR_HOLDS), describe())
+    CopySettingWords settings = new CopySettingWords(subject);
+    beforeRebuild(advice)
+        .say(subject.checks(SAME_TOPIC_ID, SOURCE_LEADS, MIN_ISR_HOLDS), describe());
+    settings
+        .before(advice)
         .say(
             subject.isOfStoppedBroker() && isStopHarmless()
                 ? subject.checks(BROKER_STOPPED)
@@ -527,11 +538,14 @@ record RebuildWords(Subject subject) {
                 + directories
                 + " back. Then start it as it is, and rebuild by reassignment.")
         .say("Start " + broker + ", and wait until it is back in the ISR." + bytes())
-        .asking(START, WAIT_UNTIL_IN_ISR)
+        .asking(START, WAIT_UNTIL_IN_ISR);
+    return settings
+        .after(advice, "Then")
         .risk(
             (subject.isOfStoppedBroker() ? "" : "There is one replica fewer meanwhile. ")
                 + "The leader's faults are copied too."
-                + ifStatementIsFalse());
+                + ifStatementIsFalse())
+        .remarking(settings.remark());
   }
 
   /** The check of such a stop stands below the last step, and includes that of the leader. */
@@ -556,15 +570,17 @@ record RebuildWords(Subject subject) {
     if (all.isEmpty()) {
       return advice;
     }
-    return advice
-        .say(
-            "The following commands are only for the choice to keep the records of "
-                + keptSide
-                + ". They rebuild "
-                + subject.ofEach(target ->
-                    target.outdated().isEmpty() ? "nothing" : Subject.together(target.outdated()))
-                + ". Check that the lists have all replicas, that all are running and in the ISR, and that the remaining ones satisfy min.insync.replicas.",
-            describe())
+    CopySettingWords settings = new CopySettingWords(subject);
+    advice.say(
+        "The following commands are only for the choice to keep the records of "
+            + keptSide
+            + ". They rebuild "
+            + subject.ofEach(target ->
+                target.outdated().isEmpty() ? "nothing" : Subject.together(target.outdated()))
+            + ". Check that the lists have all replicas, that all are running and in the ISR, and that the remaining ones satisfy min.insync.replicas.",
+        describe());
+    settings
+        .before(advice)
         .say(
             "Take those replicas out.",
             TOOLS.writeAssignment("kept.json", kept),
@@ -581,6 +597,7 @@ record RebuildWords(Subject subject) {
             TOOLS.reassign("all.json"))
         .say("Wait until they are back in the ISR.")
         .asking(WAIT_UNTIL_IN_ISR);
+    return settings.after(advice, "Then");
   }
 
   private String ifStatementIsFalse() {
