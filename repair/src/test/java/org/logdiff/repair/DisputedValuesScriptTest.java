@@ -71,6 +71,7 @@ class DisputedValuesScriptTest {
     new TreeMap<>(VALUES).forEach((key, value) -> log.append(key, value, 2));
     VALUES.forEach((key, value) -> log.skipOffset());
     log.append("later", "kept");
+    cluster.mirror("foo", log);
     cluster.logdiff = this::runLogdiff;
     cluster.leaders.afterAppend =
         (name, message) ->
@@ -105,7 +106,7 @@ class DisputedValuesScriptTest {
     int changes = cluster.changes.size();
     execute("").ends(0, "is carried out").never(QUESTION);
     assertEquals(changes, cluster.changes.size());
-    assertEquals(1, calls("logdiff collect --whole"));
+    assertEquals(2, calls("logdiff collect --whole")); // for the look and for the proof
   }
 
   @Test
@@ -116,12 +117,12 @@ class DisputedValuesScriptTest {
     assertEquals(1, foo.leader);
     execute("some\n").ends(1, "has hidden live keys", "until each key is decided");
     assertEquals(2, foo.leader);
-    execute("").ends(1, "stays with the replicas that have the live keys");
+    execute("").ends(1, QUESTION).never("Move the leadership");
     assertEquals(2, foo.leader);
     assertEquals(List.of(), cluster.leaders.sent);
     assertFalse(cluster.changes.contains(REBUILD));
     assertEquals(VALUES, saved());
-    assertEquals(1, calls("logdiff collect --whole"));
+    assertEquals(2, calls("logdiff collect --whole")); // to save the keys, and to move the leader
   }
 
   @Test
@@ -201,6 +202,7 @@ class DisputedValuesScriptTest {
     log.appendInTransaction(7, "in-transaction", "value");
     log.appendMarker(7, true, 1, 3);
     log.append("behind", "value");
+    writeScript();
     execute("none\n").ends(0, "is carried out");
     assertTrue(saved().entrySet().containsAll(VALUES.entrySet()));
   }
@@ -215,7 +217,7 @@ class DisputedValuesScriptTest {
   @Test
   void itDoesNotAskIfAllKeysWereWrittenMeanwhile() throws Exception {
     VALUES.forEach(log::append);
-    execute("none\n").ends(0, "There is no key to write").never(QUESTION);
+    execute("none\n").ends(0, "Nothing is left to repair").never(QUESTION);
     assertFalse(cluster.changes.contains(REBUILD));
   }
 
@@ -273,10 +275,8 @@ class DisputedValuesScriptTest {
 
   @Test
   void aFileThatIsGoneAfterTheRebuildKeepsTheValuesOfTheRebuiltReplica() throws Exception {
-    cluster.refusals.put("logdiff compare --require", new Answer(2, "", ""));
+    cluster.refusals.put("logdiff compare .*--require", new Answer(2, "", ""));
     execute("none\n").ends(1, "could not show that the replicas are consistent");
-    log.reassign(List.of(1, 3));
-    log.reassign(List.of(1, 3, 2));
     Files.delete(savedFile());
     execute("").ends(1, "written again from its backup");
     assertEquals(VALUES, saved());
@@ -288,20 +288,19 @@ class DisputedValuesScriptTest {
   }
 
   @Test
-  void withoutABackupItCountsTheKeysOfAFileThatWasSavedByHand() throws Exception {
-    cluster.refusals.put("logdiff collect", Answer.failed("broker 3 is down"));
+  void withoutAWholeBackupItCountsTheKeysOfAFileThatWasSavedByHand() throws Exception {
+    cluster.edits.put("logdiff collect", _ -> Answer.failed("broker 3 is down"));
     Path file = saveByHand();
     Files.write(tools.file("short"), Files.readAllLines(file).subList(0, 2));
     execute("yes\nyes\nnone\n").ends(1, BY_HAND, "without the file").never(QUESTION);
     execute(tools.file("short") + "\nnone\n")
         .ends(1, "only 2 of the 3 keys of foo-0")
         .never(QUESTION);
-    execute(file + "\n").ends(1, "could be fetched");
+    execute(file + "\n").ends(1, QUESTION);
     Files.move(file, tools.file("moved"));
     execute("none\n").ends(1, "is gone or has changed", BY_HAND);
     assertFalse(cluster.changes.contains(REBUILD));
-    cluster.refusals.clear();
-    cluster.refusedOnce.put("logdiff collect", Answer.failed("broker 3 is down"));
+    cluster.events.put(cluster.changes.size() + 1, cluster.edits::clear);
     execute(tools.file("moved") + "\nnone\n").ends(0, "is carried out");
   }
 
@@ -334,6 +333,7 @@ class DisputedValuesScriptTest {
     log = topic.partitions().get(0);
     log.reassign(foo.replicas);
     log.elect(2);
+    cluster.mirror("foo", log);
     log.append("disputed", "value", 2, 3);
     log.skipOffset();
     log.append("later", "kept");
@@ -459,6 +459,7 @@ class DisputedValuesScriptTest {
     ProtocolMock.Topic bar = brokers.createTopic("bar", 1);
     cluster.topic("bar").id = bar.id().toString();
     ProtocolMock.Partition other = bar.partitions().get(0);
+    cluster.mirror("bar", other);
     other.append("first", "kept");
     other.append("here", "a", 2);
     other.append("there", "b", 1, 3);
@@ -486,6 +487,7 @@ class DisputedValuesScriptTest {
     ProtocolMock.Partition entries = offsets.partitions().get(0);
     entries.reassign(foo.replicas);
     entries.elect(2);
+    cluster.mirror("__consumer_offsets", entries);
     String key = "\0\1\0\7%s\0\3foo\0\0\0\0";
     String commit = "\0\3" + "\0".repeat(22);
     entries.append(key.formatted("billing"), commit, 2);
@@ -503,7 +505,7 @@ class DisputedValuesScriptTest {
         .never("--put-back");
     assertTrue(Files.readString(files("rebuild.*jsonl").get(0)).contains("offset 0"));
     assertTrue(cluster.changes.contains(REBUILD));
-    assertEquals(0, calls("leaders"));
+    assertEquals(List.of(), cluster.leaders.sent);
   }
 
   @Test
@@ -512,6 +514,7 @@ class DisputedValuesScriptTest {
     ProtocolMock.Topic changelog = brokers.createTopic("shop-balances-changelog", 1);
     cluster.topic("shop-balances-changelog").id = changelog.id().toString();
     ProtocolMock.Partition store = changelog.partitions().get(0);
+    cluster.mirror("shop-balances-changelog", store);
     store.append("deleted", "value", 2);
     store.skipOffset();
     store.append("later", "kept");
@@ -585,7 +588,7 @@ class DisputedValuesScriptTest {
     return file;
   }
 
-  /** The last comparison finds nothing, because the mock does not follow the reassignments. */
+  /** The last comparison finds nothing, unless a test answers for it. */
   private Answer runLogdiff(List<String> arguments) {
     if (arguments.contains("--disputed-keys")) {
       return logdiff(Stream.concat(arguments.stream(), optionsOfSaving.stream()).toList());

@@ -70,11 +70,7 @@ final class MockIncident implements AutoCloseable {
         (name, message) ->
             append(
                 message.key(), message.value() == null ? null : new String(message.value(), UTF_8));
-    cluster.afterMove =
-        () -> {
-          log.reassign(foo.replicas);
-          log.elect(foo.leader);
-        };
+    cluster.mirror("foo", log);
     tools = new Host(directory, cluster);
   }
 

@@ -196,6 +196,17 @@ final class ModelCluster implements Outside, Cluster {
     return topics.computeIfAbsent(name, Topic::new);
   }
 
+  /** Lets the log of a mock follow the reassignments and elections of a topic. */
+  void mirror(String name, ProtocolMock.Partition log) {
+    Runnable others = afterMove;
+    afterMove =
+        () -> {
+          others.run();
+          log.reassign(topic(name).replicas);
+          log.elect(topic(name).leader);
+        };
+  }
+
   /** All that a repair must leave as it was. */
   String state() {
     return topics.values().stream()

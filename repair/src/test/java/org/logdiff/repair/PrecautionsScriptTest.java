@@ -96,7 +96,7 @@ class PrecautionsScriptTest {
     plan();
     execute(1).ends(1, "paused already", CONFIRMATION);
     assertEquals(List.of(), incident.cluster.changes);
-    execute(1).ends(0, "Comparing the replicas", "is carried out");
+    execute(1).ends(0, "Comparing foo-0", "is carried out");
     assertFalse(settings.containsKey(CompactionPause.MIN_LAG));
   }
 

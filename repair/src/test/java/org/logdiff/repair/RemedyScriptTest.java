@@ -67,7 +67,7 @@ class RemedyScriptTest {
     cluster.refusals.put("logdiff compare", Answer.failed("INCONSISTENT"));
     run().ends(1, "Fetching all replicas", "1 deletion written", "comparison is not clean");
     cluster.refusals.clear();
-    run().ends(0, "Comparing the replicas");
+    run().ends(0, "Comparing foo-0");
   }
 
   @Test
@@ -236,7 +236,7 @@ class RemedyScriptTest {
             .filter(call -> call.startsWith("logdiff"))
             .allMatch(call -> call.contains(properties)));
     assertTrue(
-        Files.readString(tools.file("script.log"))
+        Files.readString(tools.folder().resolve("repair.log"))
             .contains("change: foo-0: writes 0 values and 1 tombstone"));
   }
 

@@ -82,7 +82,7 @@ class RepairChapterTest {
     String code = change.toString().replaceFirst(".*-(\\w+)\\.csv", "$1");
     tools
         .run("plan.sh", "", "--execute", "--decisions", table, "--approve", code, SERVER)
-        .ends(0, "foo-0: consistent", "The plan is carried out.", "--put-back KEY");
+        .ends(0, "Proven for 6 keys of foo-0", "The plan is carried out.", "--put-back KEY");
     assertTrue(incident.isRight());
   }
 
@@ -96,7 +96,7 @@ class RepairChapterTest {
   }
 
   private Path written(String infix) throws IOException {
-    try (Stream<Path> files = Files.list(tools.file(""))) {
+    try (Stream<Path> files = Files.list(tools.folder())) {
       return files
           .filter(file -> file.toString().contains(infix) && file.toString().endsWith(".csv"))
           .findFirst()

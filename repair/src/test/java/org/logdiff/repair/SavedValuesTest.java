@@ -57,6 +57,7 @@ class SavedValuesTest {
     log.append("deleted", "old");
     log.append("deleted", null);
     cluster.topic("foo");
+    cluster.mirror("foo", log);
     cluster.logdiff = this::runLogdiff;
     tools = new Host(directory, cluster);
     tools.environment.put(
@@ -89,7 +90,7 @@ class SavedValuesTest {
       execute("").ends(0, "is carried out").never(BY_HAND);
     }
     assertTrue(cluster.changes.contains(REBUILD));
-    assertEquals(1, calls("collect --whole"));
+    assertEquals(2, calls("collect --whole")); // for the look and for the proof
     assertEquals(List.of("only-here " + AWKWARD, "changed new"), produced(savedFile()));
   }
 
@@ -97,7 +98,9 @@ class SavedValuesTest {
   void aReplicaWithoutValuesGivesAnEmptyFile() throws Exception {
     log.append("changed", null);
     log.append("only-here", null);
-    execute("").ends(0, "is carried out");
+    tools.replan("script", "    showInFetch: true\n", ""); // or nothing would be left to repair
+
+    execute("approve\n").ends(0, "is carried out");
     assertEquals("", Files.readString(savedFile()));
   }
 

@@ -90,6 +90,7 @@ class SecondFailureTest {
   void aLowerReplicationFactorHasToBeAccepted(String option) throws Exception {
     interruptWithoutBroker1();
     foo.replicas = List.of(3, 2);
+    foo.copiedLeaders.add(3);
     foo.isr.add(2);
     cluster.start(1);
 
@@ -108,8 +109,9 @@ class SecondFailureTest {
     execute().ends(1, "may have copied a wrong log");
 
     cluster.start(1);
-    execute().ends(0);
-    assertEquals(List.of(1, 1), foo.copiedLeaders);
+    // The look shows that the copy equals the source after all, so the proof holds without another.
+    execute().ends(0, "Proven for");
+    assertEquals(List.of(1), foo.copiedLeaders);
   }
 
   @Test

@@ -181,7 +181,7 @@ public final class State {
 
   /** Whether some round has left a change in one of these topics. */
   public boolean hasChangesIn(Collection<String> visible) {
-    return Stream.of(order, paused, resources, unclean)
+    return Stream.of(unproven, order, paused, resources, unclean)
         .flatMap(each -> each.topics().stream())
         .anyMatch(visible::contains);
   }

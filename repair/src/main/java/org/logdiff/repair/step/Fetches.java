@@ -50,7 +50,7 @@ final class Fetches {
   /** Fetches whole copies into an empty directory, and says why if some are missing. */
   Fetched into(Path directory, List<TopicPartition> partitions) throws IOException {
     run.picture.look();
-    run.isrs.begin(partitions);
+    watchAnew(partitions);
     boolean mayCleanerRun =
         Lists.topics(partitions).stream()
             .map(run.picture.topics()::get)
@@ -100,6 +100,12 @@ final class Fetches {
     Map<Integer, Path> copies = latest.getOrDefault(partition, Map.of());
     return !copies.isEmpty()
         && !run.isrs.hasChanged(partition, Lists.except(copies.keySet(), rebuilt.get(partition)));
+  }
+
+  /** The watch forgets what it has seen, so no earlier copy is known to be current any more. */
+  void watchAnew(List<TopicPartition> partitions) {
+    partitions.forEach(latest::remove);
+    run.isrs.begin(partitions);
   }
 
   /** Before a replica is dropped. Its broker then leaves the ISR, and copies the source. */

@@ -29,6 +29,7 @@ import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.format.batch.Record;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.format.message.InternalTopic;
 import org.logdiff.repair.cluster.TopicState;
 import org.logdiff.repair.gate.FreshCopies;
 import org.logdiff.repair.run.Lists;
@@ -270,7 +271,17 @@ final class Proof {
           .add(
               "  The pause was lifted for a while, so producers may have deleted some of these keys.");
     }
-    String values = PosixShell.word(stem + ".jsonl");
+    if (InternalTopic.of(partition.topic()).isEmpty()) {
+      addWayBack(partition, copy, rules, PosixShell.word(stem + ".jsonl"), failure);
+    }
+  }
+
+  private void addWayBack(
+      TopicPartition partition,
+      Path copy,
+      RepairProof.Rules rules,
+      String values,
+      Failure failure) {
     failure
         .ways()
         .add(

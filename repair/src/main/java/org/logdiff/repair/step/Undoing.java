@@ -209,6 +209,11 @@ record Undoing(
     }
     run.picture.failingWrites().ifPresent(lines::add);
     int before = lines.size();
+    if (!state.unproven.isEmpty()) {
+      lines.add(
+          "The repair of %s is not proven yet. Keep its backup."
+              .formatted(Lists.names(state.unproven.partitions().stream().distinct().toList())));
+    }
     if (!state.throttle.isEmpty()) {
       lines.add("The replication throttle is still set.");
     }

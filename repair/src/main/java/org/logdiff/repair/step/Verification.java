@@ -82,7 +82,7 @@ final class Verification {
     checkReplication(Lists.topics(repaired));
     if (run.acts() && !repaired.isEmpty()) {
       run.picture.checkAllInSync(repaired);
-      run.isrs.begin(repaired);
+      fetches.watchAnew(repaired);
     }
     List<TopicPartition> uncompared = Lists.except(repaired, prove(proof.awaitedOf(repaired)));
     isShownByLogdiff = canFetch && !repaired.isEmpty() && areConsistent(uncompared);
