@@ -19,7 +19,7 @@ import org.logdiff.brokers.cluster.Running;
 
 /**
  * Makes plans and runs their scripts unattended. It goes by exit statuses and by the files that a
- * run writes, and reads none of its sentences. Each command's output is kept in a numbered file.
+ * run writes, and not by its sentences. Each command's output is kept in a numbered file.
  */
 final class Engineer {
   static final String EVERY_CHANGE = "(before|after).*";
@@ -217,13 +217,22 @@ final class Engineer {
   }
 
   private Running start(String command) throws IOException {
-    Path output = directory.resolve("%02d.txt".formatted(started.size() + 1));
+    Path output = outputOf(started.size() + 1);
     Files.writeString(output, "$ " + command + "\n");
     started.add(
         site.tools.start(
             "cd '%s'; exec </dev/null >>%s 2>&1; %s"
                 .formatted(directory, output.getFileName(), command)));
     return started.getLast();
+  }
+
+  /** What the command has printed that was started last. */
+  String lastOutput() throws IOException {
+    return Files.readString(outputOf(started.size()));
+  }
+
+  private Path outputOf(int command) {
+    return directory.resolve("%02d.txt".formatted(command));
   }
 
   void killAll() {

@@ -129,6 +129,10 @@ final class Obstacles {
     Held second = heldInThrottledCopy(part, two, "2M");
     expect(0, first.status(), "the status of the first run");
     expect(0, second.status(), "the status of the second run");
+    // The second run cannot know whose rate it has found, so it may put that back if it says so.
+    if (part.engineer.lastOutput().contains(THROTTLED_RATE + "=" + 600 * 1024)) {
+      part.site.control.setBroker(2, THROTTLED_RATE, null);
+    }
     expectSoon(before, part.site::brokerSettings, "the settings of the brokers");
     part.expectRepaired();
   }
