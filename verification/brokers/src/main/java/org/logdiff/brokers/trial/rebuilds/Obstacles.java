@@ -85,7 +85,10 @@ final class Obstacles {
         .until("broker 2 is taken out", () -> !kept.now().replicas().contains(2))
         .kill();
     part.deleteTopic(deleted);
-    part.engineer.finish("--throttle 5M");
+    // The status may be 1, because the plan for the deleted topic is left out.
+    part.engineer.execute("--throttle 5M");
+    kept.expectTruth();
+    kept.expectNothingLeft();
     part.engineer.plan("other.sh", other);
     part.engineer.finish("");
     expectSoon(before, part.site::brokerSettings, "the settings of the brokers");
