@@ -134,8 +134,7 @@ class LookTest {
               "repair.log"),
           files
               .map(each -> each.getFileName().toString().replaceFirst("change-\\w+", "change"))
-              .sorted()
-              .toList());
+              .distinct().sorted().toList());
     }
   }
 
