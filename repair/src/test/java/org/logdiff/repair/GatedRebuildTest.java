@@ -74,8 +74,10 @@ class GatedRebuildTest {
   @Test
   void aBackupThatWasCutShortSinceIsMadeAgainWithoutAQuestion() throws Exception {
     planForDamage();
-    incident.cluster.refusedOnce.put("log-dirs 2", Answer.failed("Timed out"));
+    incident.cluster.events.put(
+        1, () -> incident.cluster.refusals.put("log-dirs 2", Answer.failed("Timed out")));
     execute("").ends(1).never("backup-2");
+    incident.cluster.refusals.clear();
     Files.writeString(file(".*/broker-2/foo-0/.*log"), "");
     execute("")
         .ends(0, "broker 2 is saved in " + tools.folder().resolve("backup-2"))

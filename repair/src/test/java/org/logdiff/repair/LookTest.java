@@ -134,7 +134,9 @@ class LookTest {
               "repair.log"),
           files
               .map(each -> each.getFileName().toString().replaceFirst("change-\\w+", "change"))
-              .distinct().sorted().toList());
+              .distinct()
+              .sorted()
+              .toList());
     }
   }
 

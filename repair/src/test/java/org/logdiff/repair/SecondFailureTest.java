@@ -95,7 +95,9 @@ class SecondFailureTest {
     cluster.start(1);
 
     tools.run("script", "yes\nyes\n", option, SERVER).ends(1, "3,2 instead of 2,1,3");
-    tools.run("script", "accept\n", option, SERVER).ends(0);
+    tools
+        .run("script", option.equals("--restore") ? "yes\naccept\n" : "accept\n", option, SERVER)
+        .ends(0);
   }
 
   @Test

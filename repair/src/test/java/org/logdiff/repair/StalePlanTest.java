@@ -148,8 +148,10 @@ class StalePlanTest {
   @Test
   void aBackupFromBeforeAnotherHostsRepairIsNotTrusted() throws Exception {
     incident.compare("--away=2", "--no-unclean-election");
-    incident.cluster.refusedOnce.put("log-dirs 2", ModelCluster.Answer.failed("down"));
+    incident.cluster.events.put(
+        1, () -> incident.cluster.refusals.put("log-dirs 2", ModelCluster.Answer.failed("down")));
     execute("first", "").ends(1, "broker 2 is down");
+    incident.cluster.refusals.clear();
     execute("second", "").ends(0, "is carried out");
 
     execute("first", "").ends(0, "has lifted the pause", "shows no fault on broker 2 in foo-0");

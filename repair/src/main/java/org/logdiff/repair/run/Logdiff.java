@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.console.Console;
 
@@ -68,7 +69,11 @@ public record Logdiff(Run run) {
   public Said showProgress(List<String> words) {
     run.operator.announce();
     ByteArrayOutputStream said = new ByteArrayOutputStream();
-    return said(run.outside.logdiff(run.console.into(said, "its output"), words), said);
+    Console inner =
+        run.console
+            .into(said, "its output")
+            .within(UnaryOperator.identity(), run.console.interruption());
+    return said(run.outside.logdiff(inner, words), said);
   }
 
   public Said capture(List<String> words) {

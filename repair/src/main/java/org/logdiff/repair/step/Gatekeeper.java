@@ -125,7 +125,11 @@ final class Gatekeeper {
     try {
       passage = decide(writes, answers, undoes);
     } catch (KeyGate.Refusal e) {
-      throw new Stop("nothing is rebuilt or written for this answer.", e.reasons());
+      throw new Stop(
+          answers.isEmpty()
+              ? "no further replica is rebuilt, and no key is written."
+              : "nothing is rebuilt or written for this answer.",
+          e.reasons());
     }
   }
 

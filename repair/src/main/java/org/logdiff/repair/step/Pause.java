@@ -191,6 +191,11 @@ final class Pause {
     }
   }
 
+  /** Before an interrupted write goes on, because something may have lifted its pause. */
+  void renewNoted() throws IOException {
+    extendTo(Lists.those(run.state().paused.topics(), run.picture.topics()::containsKey));
+  }
+
   /** While a replica is missing or catches up, a stop would help nobody. */
   void renew() throws IOException {
     for (String topic : unpaused()) {

@@ -162,6 +162,7 @@ final class PlanJob implements Job {
     // remove.
     for (Path journal : run.state().allJournals()) {
       if (run.acts() && KeyWriter.hasOpenBatch(journal)) {
+        tasks.pause.renewNoted();
         run.writer(journal).resume();
       }
     }

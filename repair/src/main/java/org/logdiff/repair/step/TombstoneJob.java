@@ -64,6 +64,7 @@ final class TombstoneJob implements Job {
     run.picture.checkTopics();
     deletion.established(NeededFact.SAME_TOPIC);
     if (KeyWriter.hasOpenBatch(journal)) {
+      pause.renewNoted();
       run.writer(journal).resume();
     }
     new Rights(run).check();

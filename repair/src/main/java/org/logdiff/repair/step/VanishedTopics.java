@@ -136,7 +136,7 @@ final class VanishedTopics {
   void leaveOut() {
     unplanned.forEach((topic, fate) ->
         run.operator.leaveOut(
-            "topic %s, which is gone: %s. The steps above cover the other topics."
+            "topic %s, which is gone: %s. The steps above cover the other topics, so this alone needs no further run."
                 .formatted(topic, fate)));
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.analysis.advice.repair.BadInput;
 
 /**
  * The writer's tasks. A record that was written for the same job may be replaced, and any other
@@ -125,8 +126,8 @@ public final class KeyWriter {
       }
     }
     if (doubtfulKeys > 0) {
-      throw new IOException(
-          "the log cannot show whether the interrupted run has overwritten a producer's record of the %s above. Have the topic's team check each key, and produce its latest value again if that is missing. Keep this output, because the next run goes on without naming the keys again"
+      throw new BadInput(
+          "the log cannot show whether the interrupted run has overwritten a producer's record of the %s above. Have the topic's team check each key, and produce its latest value again if that is missing. Keep this output, because the next run goes on without naming the keys again."
               .formatted(doubtfulKeys == 1 ? "key" : doubtfulKeys + " keys"));
     }
   }

@@ -68,7 +68,7 @@ record PauseWords(Subject subject) {
     return new AdviceBuilder("Resume compaction")
         .say(
             (subject.has(END_EARLIER_PAUSE)
-                    ? "The earlier pause may protect any partition of its topic, so compare the whole topic with -t first. After a marker that was written by hand, also wait until the application's team confirms the result. "
+                    ? "If a script has set the pause, run that script again instead, because it proves the repair first. The earlier pause may protect any partition of its topic, so compare the whole topic with -t first. After a marker that was written by hand, also wait until the application's team confirms the result. "
                     : "")
                 + String.join(" ", checksBeforeResume())
                 + (awaitsComparison && !subject.has(END_EARLIER_PAUSE)
