@@ -40,15 +40,18 @@ final class Disturbance {
   /** A replica that breaks after the program has seen the topic repaired is a new incident. */
   private static boolean canHit(Event event, ReplicatedTopic topic, StagedRepair repair) {
     boolean isUnderRepair = !repair.seenRight.contains(topic.name);
+    // Kafka has no compare-and-set, so no client can save a setting from just before its own write.
+    boolean maySet = !repair.operations.getLast().startsWith("configure");
     return switch (event) {
       case SOURCE_MISSES_TOMBSTONES ->
           isUnderRepair && topic.isCompacted() && repair.site.dropsTombstones() && !isPaused(topic);
       case LEADER_DIES_DURING_COPY -> !topic.state.isr.containsAll(topic.state.replicas);
       case SOURCE_LOSES_SEGMENT -> isUnderRepair;
       case PAUSE_IS_LIFTED -> isPaused(topic);
-      case THROTTLE_IS_REMOVED -> topic.state.settings.containsKey(THROTTLED_REPLICAS);
+      case THROTTLE_IS_SET -> maySet;
+      case THROTTLE_IS_REMOVED -> maySet && topic.state.settings.containsKey(THROTTLED_REPLICAS);
       case UNCLEAN_ELECTION_IS_ENABLED ->
-          !"true".equals(topic.state.settings.get(StagedRepair.UNCLEAN_ELECTION));
+          maySet && !"true".equals(topic.state.settings.get(StagedRepair.UNCLEAN_ELECTION));
       default -> true;
     };
   }
@@ -130,6 +133,11 @@ final class Disturbance {
     long baseOffset = random.nextLong(1, topic.log.endOffset() - 10);
     description += ", which loses the offsets %s-%s".formatted(baseOffset, baseOffset + 7);
     LongStream.range(baseOffset, baseOffset + 8).forEach(each -> topic.log.remove(source, each));
+    if (topic.state.copiedLeaders.isEmpty()
+        && topic.state.replicas.size() == repair.site.replicas().size()) {
+      // No rebuild has begun, so the repair is not to blame if the segment had a value's only copy.
+      topic.truth.values().removeAll(repair.lostValues(topic));
+    }
     startBrokers();
   }
 

@@ -1,11 +1,7 @@
 package org.logdiff.repair;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +22,7 @@ final class RepairJudge {
     this.repair = repair;
   }
 
-  void judge(Host.Run run) throws IOException {
+  void judge(Host.Run run) {
     runs.add(run);
     if (run.status() == 0) {
       repair.startBrokers();
@@ -41,7 +37,10 @@ final class RepairJudge {
       expect(run.status() == 1 && REASON.matcher(run.said()).find(), "it gives no reason");
       expect(!run.said().contains("is carried out"), "it claims that the plan is carried out");
     }
-    expectNoLoss();
+    for (ReplicatedTopic topic : repair.topics.values()) {
+      List<String> lost = repair.lostValues(topic);
+      expect(lost.isEmpty(), "no replica and no backup has " + lost);
+    }
     expect(
         !repair.site.hasSpareBroker()
             || repair.topics.values().stream()
@@ -67,21 +66,6 @@ final class RepairJudge {
         "the settings of " + topic.name,
         repair.wantedSettings.get(topic.name),
         topic.state.settings);
-  }
-
-  /** No batch is compressed, so a backup or a file of saved keys has a value in plain text. */
-  private void expectNoLoss() throws IOException {
-    for (ReplicatedTopic topic : repair.topics.values()) {
-      List<String> lost = new ArrayList<>(topic.truth.values());
-      lost.removeAll(topic.storedValues());
-      try (Stream<Path> files = lost.isEmpty() ? Stream.of() : Files.walk(repair.host.file(""))) {
-        for (Path file :
-            files.filter(each -> each.toString().matches(".*/(\\d+\\.log|.*\\.jsonl)")).toList()) {
-          lost.removeIf(Files.readString(file, ISO_8859_1)::contains);
-        }
-      }
-      expect(lost.isEmpty(), "no replica and no backup has " + lost);
-    }
   }
 
   void expectEnd(Host.Run run) {

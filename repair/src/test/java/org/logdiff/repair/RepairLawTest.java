@@ -116,9 +116,12 @@ class RepairLawTest {
       }
       Host.Run run = repair.run(true);
       judge.judge(run);
-      if (run.status() != 0) {
+      boolean isPlanNew = false;
+      // A plan that is made while a spare broker copies can need a further round.
+      for (int retries = event.isHarmless ? 2 : 1; retries > 0 && run.status() != 0; retries--) {
         repair.startBrokers();
-        if (!repair.topics.isEmpty() && random.nextBoolean()) {
+        if (!repair.topics.isEmpty() && (isPlanNew || random.nextBoolean())) {
+          isPlanNew = true;
           repair.planAgain();
         }
         run = repair.run(true);

@@ -1,10 +1,12 @@
 package org.logdiff.repair;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.repair.Host.SERVER;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.repair.ModelCluster.Answer;
@@ -39,6 +42,7 @@ final class StagedRepair implements AutoCloseable {
   private static final long COPY_MS = 150;
 
   private static final List<String> TOPICS = List.of("foo", "bar");
+  private static final Pattern SAVE = Pattern.compile("(\\d\\.log|\\.jsonl)$");
   private static final Pattern ROW = Pattern.compile("(?m)^(k\\w+),(,[^,]*,(\\w+),0,([\\w-]+),)");
 
   final Site site;
@@ -202,6 +206,20 @@ final class StagedRepair implements AutoCloseable {
     topics.remove(topic.name);
     cluster.topics.remove(topic.name);
     brokers.deleteTopic(topic.name);
+  }
+
+  /** No batch is compressed, so a backup or a file of saved keys has a value in plain text. */
+  List<String> lostValues(ReplicatedTopic topic) {
+    List<String> lost = new ArrayList<>(topic.truth.values());
+    lost.removeAll(topic.storedValues());
+    try (Stream<Path> files = Files.walk(host.file(""))) {
+      for (Path file : files.filter(each -> SAVE.matcher(each.toString()).find()).toList()) {
+        lost.removeIf(Files.readString(file, ISO_8859_1)::contains);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return lost;
   }
 
   boolean asksFirst() throws IOException {
