@@ -77,10 +77,6 @@ record Site(
     return new Random(new SplittableRandom(seed).nextLong());
   }
 
-  boolean hasSpareBroker() {
-    return brokers > replicas.size();
-  }
-
   List<Integer> brokerIds() {
     return IntStream.rangeClosed(1, brokers).boxed().toList();
   }

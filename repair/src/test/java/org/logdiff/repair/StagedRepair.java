@@ -197,6 +197,12 @@ final class StagedRepair implements AutoCloseable {
     cluster.tick();
   }
 
+  /** Also true if the cluster has no broker besides the replicas. */
+  boolean isEverySpareDown() {
+    return site.brokerIds().stream()
+        .allMatch(broker -> site.replicas().contains(broker) || cluster.stopped.contains(broker));
+  }
+
   void startBrokers() {
     List.copyOf(cluster.stopped).forEach(cluster::start);
     replicate();

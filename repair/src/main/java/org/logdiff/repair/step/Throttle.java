@@ -74,6 +74,8 @@ final class Throttle {
   void limitReplicas(int broker, List<TopicPartition> partitions) throws IOException {
     for (String topic : isWanted() ? Lists.topics(partitions) : List.<String>of()) {
       Notes.Line key = Notes.Line.of(TOPICS, topic, REPLICAS);
+      // The whole list is written, so an old picture would drop what somebody else has added.
+      run.picture.look();
       String described = described(key).get(REPLICAS);
       String earlier = earlier(key, described);
       List<String> others = items(noted(key).isPresent() ? described : earlier);
