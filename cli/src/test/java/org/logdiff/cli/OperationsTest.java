@@ -151,14 +151,14 @@ class OperationsTest {
             "foo-0");
     assertEquals(
         List.of(
-            "2 stop kafka2=2",
-            "3 simulate-start kafka2=2",
-            "6 wait-until-out-of-isr-and-elr kafka2=2",
-            "8 start kafka2=2",
-            "8 wait-until-in-isr kafka2=2"),
+            "4 stop kafka2=2",
+            "5 simulate-start kafka2=2",
+            "8 wait-until-out-of-isr-and-elr kafka2=2",
+            "10 start kafka2=2",
+            "10 wait-until-in-isr kafka2=2"),
         operations(report, "rebuild-on-disk"));
     assertEquals(
-        List.of("5 wait-until-directory-dropped kafka2=2", "8 wait-until-in-isr kafka2=2"),
+        List.of("7 wait-until-directory-dropped kafka2=2", "10 wait-until-in-isr kafka2=2"),
         operations(report, "rebuild-by-reassignment"));
     assertEquals(
         "replicas", step(report, "save-copies").at("/instructions/0/hosts/scope").asText());
