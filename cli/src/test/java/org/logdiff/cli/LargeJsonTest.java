@@ -60,9 +60,11 @@ class LargeJsonTest {
     JsonNode staged = partitions(options);
     assertTrue(staged.at("/1/findings").size() > 80);
     assertEquals(0, staged.at("/1/findingsNotListed").asInt());
-    // The questions quote the command line.
+    // The questions quote the command line. The --all after --describe is that of kafka-configs.sh.
     assertEquals(
-        partitions(options + " --all").toString().replace(" --all", "").replace(",\"--all\"", ""),
+        partitions(options + " --all")
+            .toString()
+            .replaceAll("(?<!--describe) --all|,\"--all\"", ""),
         staged.toString());
   }
 
