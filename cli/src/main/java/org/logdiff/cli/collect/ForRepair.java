@@ -15,10 +15,10 @@ public final class ForRepair {
   /** Takes PARTITION=OFFSET. The copies then lack their beginnings, and cannot be compared. */
   public static final String FROM = "--from-offset";
 
-  @Option(names = READ_ONCE, hidden = true)
+  @Option(names = READ_ONCE, hidden = true, description = "Omits the second read of each log.")
   private boolean readsOnce;
 
-  @Option(names = FROM, hidden = true)
+  @Option(names = FROM, hidden = true, description = "Fetches a partition from that offset on.")
   private Map<String, Long> offsets = new HashMap<>();
 
   boolean needsSecondRead() {
