@@ -376,6 +376,12 @@ final class ModelCluster implements Outside, Cluster {
   }
 
   @Override
+  public Set<Integer> fencedBrokers() {
+    request("fenced brokers");
+    return Set.copyOf(stopped);
+  }
+
+  @Override
   public long fetchMaxBytes(int broker) {
     return FetchFit.DEFAULT_FETCH_MAX_BYTES;
   }

@@ -103,7 +103,10 @@ class PartialRebuildTest {
   void theScriptFinishesThePartitionsWithoutTheStoppedBroker() throws Exception {
     stopBroker4In("bar");
     write(plan("bar", "foo"));
-    execute()
+    execute().ends(1, "Broker 4 is not running", "--through none");
+    assertEquals(List.of(), cluster.changes);
+    tools
+        .run("script", "", "--execute", "--through", "none", Host.SERVER)
         .ends(1, "broker 4", "Left out: the repair of bar-0", "the logs grow: bar.")
         .never("still moved")
         .never("is carried out");

@@ -17,7 +17,6 @@ final class RepairJudge {
   private final StagedRepair repair;
   private final List<String> violations = new ArrayList<>();
   private final List<Host.Run> runs = new ArrayList<>();
-  private boolean wasWithoutSpare;
 
   RepairJudge(StagedRepair repair) {
     this.repair = repair;
@@ -25,8 +24,6 @@ final class RepairJudge {
 
   void judge(Host.Run run) {
     runs.add(run);
-    // A spare that has died before the run could name it is no spare.
-    wasWithoutSpare |= repair.isEverySpareDown() && !run.said().contains(" meanwhile, and ");
     if (run.status() == 0) {
       repair.startBrokers();
       repair.topics.values().forEach(this::expectRepaired);
@@ -45,7 +42,7 @@ final class RepairJudge {
       expect(lost.isEmpty(), "no replica and no backup has " + lost);
     }
     expect(
-        wasWithoutSpare
+        !repair.hasSpare()
             || repair.topics.values().stream()
                 .allMatch(topic -> topic.state.fewestReplicas >= repair.site.replicas().size()),
         "a partition was short of a replica, although the cluster has a spare broker");

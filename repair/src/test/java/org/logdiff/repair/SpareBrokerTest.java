@@ -112,6 +112,17 @@ class SpareBrokerTest {
   }
 
   @Test
+  void aSpareThatIsDownAtTheStartIsNotGivenUpUnasked() throws IOException {
+    stage("foo");
+    cluster.kill(4);
+    repair.execute().ends(1, "Broker 4 is not running", "--through none");
+    assertEquals(List.of(), cluster.changes);
+    repair.dryRun("--through", "none").ends(0, "one replica fewer");
+    cluster.start(4);
+    assertWhole(repair.execute());
+  }
+
+  @Test
   void aSpareThatDiesIsNotGivenUpUnasked() throws IOException {
     stage("foo");
     repair.whileCopying(4, "foo", () -> cluster.kill(4));

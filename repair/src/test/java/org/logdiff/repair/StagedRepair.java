@@ -197,10 +197,8 @@ final class StagedRepair implements AutoCloseable {
     cluster.tick();
   }
 
-  /** Also true if the cluster has no broker besides the replicas. */
-  boolean isEverySpareDown() {
-    return site.brokerIds().stream()
-        .allMatch(broker -> site.replicas().contains(broker) || cluster.stopped.contains(broker));
+  boolean hasSpare() {
+    return !site.replicas().containsAll(site.brokerIds());
   }
 
   void startBrokers() {

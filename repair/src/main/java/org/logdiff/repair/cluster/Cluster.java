@@ -33,6 +33,9 @@ public interface Cluster extends Closeable {
   /** The running brokers, each with its rack, which is empty for none. */
   Map<Integer, String> racks();
 
+  /** The brokers that are registered, and do not run. Kafka lists them only since 4.0. */
+  Set<Integer> fencedBrokers();
+
   /** A broker's replica.fetch.max.bytes, or Kafka's default if this client may not read it. */
   long fetchMaxBytes(int broker);
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -45,6 +46,7 @@ import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.ReassignmentInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.logdiff.analysis.evidence.config.FetchFit;
@@ -185,6 +187,24 @@ public final class KafkaCluster implements Cluster {
     get(admin.describeCluster().nodes(), "listing the brokers", DESCRIBE_CLUSTER)
         .forEach(node -> racks.put(node.id(), node.hasRack() ? node.rack() : ""));
     return racks;
+  }
+
+  @Override
+  public Set<Integer> fencedBrokers() {
+    try {
+      return await(
+              admin
+                  .describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
+                  .nodes())
+          .stream()
+          .filter(Node::isFenced)
+          .map(Node::id)
+          .collect(Collectors.toSet());
+    } catch (UnsupportedVersionException _) {
+      return Set.of();
+    } catch (KafkaException e) {
+      throw failure(e, "listing the fenced brokers", DESCRIBE_CLUSTER);
+    }
   }
 
   @Override
@@ -401,7 +421,10 @@ public final class KafkaCluster implements Cluster {
   }
 
   private ClusterFailure failure(Throwable problem, String what, String acl) {
-    String reason = clients.explain(problem).replaceFirst("[.\\s]+$", "");
+    String reason =
+        problem instanceof TimeoutException
+            ? "the cluster did not answer in time, as when its controllers are down"
+            : clients.explain(problem).replaceFirst("[.\\s]+$", "");
     if (problem instanceof AuthenticationException) {
       return new ClusterFailure(
           "the cluster refuses the login (%s). Check the user, the password and the certificates in CLIENT.PROPERTIES."

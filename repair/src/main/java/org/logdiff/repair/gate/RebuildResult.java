@@ -126,8 +126,6 @@ public record RebuildResult(
   private static String words(RebuildClearance clearance, Rebuild rebuild) {
     String replica = "the replica of broker " + rebuild.broker();
     return switch (clearance) {
-      case SOURCE_IS_DAMAGED ->
-          "a replica that the plan would copy has a damaged batch. Compare again for a new script.";
       case CONTRADICTED ->
           "the copies contradict the plan, so "
               + replica

@@ -31,7 +31,6 @@ record Reassignments(
     Run run,
     Routing routing,
     RebuildGate gate,
-    Backups backups,
     SavedValues values,
     Pause pause,
     Throttle throttle,
@@ -47,7 +46,7 @@ record Reassignments(
   void rebuild(String step, int broker, Map<TopicPartition, Step.Copying> planned)
       throws IOException {
     Map<TopicPartition, Step.Copying> unbuilt = routing.follow(broker, planned, false);
-    backups.checkCopiesSaved();
+
     Map<TopicPartition, Set<Integer>> rebuilt = run.notes().rebuilt();
     unbuilt.keySet().removeIf(each -> rebuilt.getOrDefault(each, Set.of()).contains(broker));
     run.picture.lookUntil(() -> unbuilt.keySet().stream().allMatch(each -> has(broker, each)));

@@ -147,9 +147,6 @@ record RebuildGate(
   private void clear(RebuildResult result, int broker, List<TopicPartition> unseen)
       throws IOException {
     Set<RebuildClearance> clearances = result.showClearances(run.operator::say);
-    if (clearances.stream().anyMatch(RebuildClearance::isRefused)) {
-      throw new Stop("the rebuild does not begin.");
-    }
     result.showKeys(run.folder.create(), run.operator::say);
     if (!unseen.isEmpty()) {
       run.operator.say(
@@ -228,8 +225,7 @@ record RebuildGate(
               Set.copyOf(copying.sources()),
               way == Way.MOVE,
               copies.containsKey(broker) ? copies : Map.of(),
-              released.contains(partition),
-              false));
+              released.contains(partition)));
     });
     return rebuilds;
   }

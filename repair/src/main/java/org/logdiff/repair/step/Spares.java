@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Gatherers;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.evidence.words.Figures;
@@ -30,6 +31,7 @@ final class Spares {
   private final Run run;
   private final int broker;
   private final Map<Integer, String> racks;
+  private final Collection<Integer> candidates;
   private final Map<Integer, Optional<Cluster.LogDirs>> logDirs = new HashMap<>();
 
   /**
@@ -41,6 +43,13 @@ final class Spares {
     this.run = run;
     this.broker = broker;
     racks = run.cluster().racks();
+    candidates = run.arguments.spares().isPresent() ? run.arguments.spares().get() : allBrokers();
+  }
+
+  private Collection<Integer> allBrokers() {
+    Collection<Integer> all = new TreeSet<>(run.cluster().fencedBrokers());
+    all.addAll(racks.keySet());
+    return all;
   }
 
   /**
@@ -70,11 +79,11 @@ final class Spares {
     List<TopicPartition> noted = run.notes().notedPartitions(THROUGH);
     Map<TopicPartition, Integer> chosen = new LinkedHashMap<>();
     for (TopicPartition partition : partitions) {
-      candidates().stream()
+      candidates.stream()
           .filter(each -> whyUnfit(each, partition).isEmpty())
           .min(preference(partition))
           .ifPresent(spare -> chosen.put(partition, spare));
-      if (!chosen.containsKey(partition) && !candidates().isEmpty()) {
+      if (!chosen.containsKey(partition) && !candidates.isEmpty()) {
         checkMayDoWithout(partition, noted.contains(partition));
       }
     }
@@ -82,12 +91,12 @@ final class Spares {
     return chosen;
   }
 
-  private Collection<Integer> candidates() {
-    return run.arguments.spares().map(ids -> (Collection<Integer>) ids).orElse(racks.keySet());
-  }
-
+  /** A cordon or a full disk lasts, but a stopped broker is usually back soon. */
   private void checkMayDoWithout(TopicPartition partition, boolean hadSpare) {
-    if (hadSpare || run.arguments.spares().isPresent()) {
+    if (hadSpare
+        || run.arguments.spares().isPresent()
+        || candidates.stream()
+            .anyMatch(each -> !isReplica(each, partition) && logDirsOf(each).isEmpty())) {
       throw new Stop(
           "no broker can take the place of broker %s in %s%s. Run this again when one can, or name others with --through. With --through none, the partition has one replica fewer during its rebuild."
               .formatted(broker, partition, hadSpare ? " any more" : ""),
@@ -97,7 +106,7 @@ final class Spares {
 
   /** A sentence for each broker that might have been a spare. */
   List<String> whyNone(TopicPartition partition) {
-    return candidates().stream()
+    return candidates.stream()
         .filter(each -> run.arguments.spares().isPresent() || !isReplica(each, partition))
         .flatMap(each -> whyUnfit(each, partition).map(why -> sentence(each, why)).stream())
         .toList();

@@ -66,7 +66,6 @@ final class Tasks {
             run,
             routing,
             rebuildGate,
-            backups,
             values,
             pause,
             throttle,

@@ -136,9 +136,7 @@ public final class Gate {
    */
   public RebuildClearance clear(Rebuild rebuild) {
     ScopedPartition partition = decisions.scope().get(rebuild.partition());
-    if (rebuild.isSourceDamaged()) {
-      return RebuildClearance.SOURCE_IS_DAMAGED;
-    } else if (partition != null && !routes.isDecided(partition)) {
+    if (partition != null && !routes.isDecided(partition)) {
       return RebuildClearance.CONTRADICTED;
     } else if (!rebuild.backup().isEmpty()) {
       return RebuildClearance.IN_BACKUP;

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.KeyRepair;
-import org.logdiff.analysis.report.FindingKind;
 
 /**
  * A replica that a script is about to drop, and what is known to be saved of it.
@@ -24,8 +23,7 @@ public record Rebuild(
     Set<Integer> sources,
     boolean keepsDirectory,
     Map<Integer, Path> backup,
-    boolean areKeysSaved,
-    boolean isSourceDamaged) {
+    boolean areKeysSaved) {
 
   /**
    * The copies that show what the rebuild changes.
@@ -44,18 +42,12 @@ public record Rebuild(
    * @param isListWhole whether every disputed key of that comparison was saved
    */
   public Rebuild after(Assessment compared, boolean isListWhole) {
-    boolean isDamaged =
-        compared.findings(FindingKind.DAMAGED_BATCH).stream()
-            .flatMap(finding -> compared.replica(finding.replica()).stream())
-            .map(replica -> replica.broker().nodeId())
-            .anyMatch(id -> id != null && sources.contains(id));
     return new Rebuild(
         partition,
         broker,
         sources,
         keepsDirectory,
         backup,
-        isListWhole && KeyRepair.differsOnlyInKeys(compared),
-        isDamaged);
+        isListWhole && KeyRepair.differsOnlyInKeys(compared));
   }
 }

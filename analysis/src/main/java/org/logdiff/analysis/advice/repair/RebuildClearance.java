@@ -1,9 +1,9 @@
 package org.logdiff.analysis.advice.repair;
 
-/** What the gate says about dropping a replica: what could undo that, or why it must wait. */
+/**
+ * What the gate says about dropping a replica: what could undo that, or why it needs an approval.
+ */
 public enum RebuildClearance {
-  /** A follower stops at a batch with a wrong checksum, so the new replica would never catch up. */
-  SOURCE_IS_DAMAGED,
   /** The copies prove a key otherwise than the plan's sources have it. */
   CONTRADICTED,
   /** The script has tried to fetch the replica and failed, and the broker would delete it. */
@@ -13,10 +13,6 @@ public enum RebuildClearance {
   DIRECTORY_IS_KEPT,
   /** The replica differs from the others only in keys whose values are saved. */
   KEYS_ARE_SAVED;
-
-  public boolean isRefused() {
-    return this == SOURCE_IS_DAMAGED;
-  }
 
   public boolean needsApproval() {
     return this == CONTRADICTED || this == NOT_SAVED;

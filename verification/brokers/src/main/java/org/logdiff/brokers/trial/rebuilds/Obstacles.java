@@ -85,8 +85,7 @@ final class Obstacles {
         .until("broker 2 is taken out", () -> !kept.now().replicas().contains(2))
         .kill();
     part.deleteTopic(deleted);
-    // The status may be 1, because the plan for the deleted topic is left out.
-    part.engineer.execute("--throttle 5M");
+    expect(1, part.engineer.execute("--throttle 5M"), "the status, with one topic left out");
     kept.expectTruth();
     kept.expectNothingLeft();
     part.engineer.plan("other.sh", other);
