@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +97,24 @@ class ProofTest {
     List.of("103", "104").forEach(key -> incident.produce(key, "value"));
     host.run("script", "", "--execute", SERVER).ends(0, "Proven for 21 keys");
     assertFalse(isPaused());
+  }
+
+  @Test
+  void aFolderThatWasMovedAwayIsAskedBack() throws IOException {
+    planRebuild();
+    afterRebuild(() -> loseOnAll(3));
+    host.run("script", "", "--execute", SERVER).ends(1, "the proof has failed");
+    incident.produce("103", "value");
+    Path folder = host.folder();
+    Path elsewhere = Files.move(folder, directory.resolve("elsewhere"));
+
+    host.run("script", "", "--execute", SERVER)
+        .ends(1, "Put the folder " + folder + " back")
+        .never("cannot fetch");
+
+    PathUtils.deleteDirectory(folder);
+    Files.move(elsewhere, folder);
+    host.run("script", "", "--execute", SERVER).ends(0, "Proven for 21 keys");
   }
 
   @Test

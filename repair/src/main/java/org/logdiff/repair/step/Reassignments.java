@@ -224,7 +224,7 @@ record Reassignments(
     Map<TopicPartition, Set<Integer>> rebuilt = run.notes().rebuilt();
     if (!batch.stream().allMatch(each -> rebuilt.getOrDefault(each, Set.of()).contains(broker))) {
       throw new Stop(
-          "broker %s has not left all replica lists, so it is not rebuilt yet. Run this again when all replicas are in the ISR."
+          "broker %s has not left all replica lists, so it is not rebuilt yet. Either somebody has cancelled the reassignment, or a replica is out of the ISR. Run this again."
               .formatted(broker));
     }
   }

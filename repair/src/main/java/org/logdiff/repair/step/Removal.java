@@ -78,7 +78,7 @@ record Removal(Run run, Pause pause, UncleanElections elections, RebuildChecks c
       PartitionState now = run.picture.of(entry.partition());
       if (now.hasLeader() && !entry.sources().contains(now.leader())) {
         String reason =
-            "the leader of %s is %s, but only the brokers %s are known to be correct. Run this again when one of them is in the ISR."
+            "the leader of %s is %s after an election, but only the brokers %s are known to be correct. Run this again, which moves the leadership back if one of them is in the ISR."
                 .formatted(entry.partition(), now.leader(), Lists.ids(entry.sources()));
         if (now.leader() == entry.spare().orElseThrow()) {
           throw new Stop(reason); // cancelling would take the leader away

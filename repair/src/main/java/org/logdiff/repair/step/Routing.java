@@ -140,15 +140,10 @@ record Routing(
     return allowed;
   }
 
-  /** Each run moves the leadership again, but not where an answer has chosen the leader. */
+  /** Each run moves the leadership again, but not where an answer has chosen the route. */
   Map<TopicPartition, Step.Move> withoutChosenLeaders(Map<TopicPartition, Step.Move> planned) {
     Set<TopicPartition> chosen = new LinkedHashSet<>(run.notes().notedPartitions(RETURNED));
-    decided()
-        .forEach((partition, route) -> {
-          if (!route.rebuilt().isEmpty()) {
-            chosen.add(partition);
-          }
-        });
+    chosen.addAll(decided().keySet());
 
     Map<TopicPartition, Step.Move> rest = new LinkedHashMap<>(planned);
     rest.keySet().removeAll(chosen);

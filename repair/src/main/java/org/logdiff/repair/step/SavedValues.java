@@ -116,6 +116,11 @@ final class SavedValues {
       backup = look.wholeBackupOf(partitions);
     }
     if (backup.isEmpty() && !run.plan.needsSavedValues()) {
+      if (file().isPresent()) {
+        throw new Stop(
+            "the values cannot be saved again, because the rebuild has begun and its backup is gone too. Put the folder %s back, and run this again. To accept the replicas as they are, run this with --restore."
+                .formatted(file().get().path().getParent()));
+      }
       run.operator.say(
           "The script cannot fetch every replica, so it saves no keys now. Each rebuild says what is saved of its replicas.");
       return;
@@ -146,6 +151,7 @@ final class SavedValues {
   }
 
   private Read saveFrom(Path backup, Step step) throws IOException {
+    run.operator.announce(); // a million keys take a while
     Read saved = write(backup, Path.of(backup + ENDING), step.targets());
     if (run.acts()) {
       Files.createDirectories(saved.file().journal());
@@ -215,10 +221,10 @@ final class SavedValues {
       run.operator.say(file + " was gone or had changed, and is written again from its backup.");
       return true;
     }
-    run.operator.say(file + " is gone or has changed, so the values are saved again.");
+    run.operator.say(file + " is gone or has changed.");
     if (run.notes().isDone(REBUILDING)) {
       run.operator.say(
-          "The rebuild has begun, so the new file may lack values of the earlier one. Decide the keys by the earlier file.");
+          "The rebuild has begun, so a new file may lack values of the earlier one. Decide the keys by the earlier file.");
     }
     return false;
   }

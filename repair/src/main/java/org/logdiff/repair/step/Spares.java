@@ -97,10 +97,15 @@ final class Spares {
         || run.arguments.spares().isPresent()
         || candidates.stream()
             .anyMatch(each -> !isReplica(each, partition) && logDirsOf(each).isEmpty())) {
+      List<String> reasons = new ArrayList<>(whyNone(partition));
+      if (run.picture.of(partition).leader() == broker) {
+        reasons.add(
+            "Broker %s still leads %s, so consumers get its faults.".formatted(broker, partition));
+      }
       throw new Stop(
           "no broker can take the place of broker %s in %s%s. Run this again when one can, or name others with --through. With --through none, the partition has one replica fewer during its rebuild."
               .formatted(broker, partition, hadSpare ? " any more" : ""),
-          whyNone(partition));
+          reasons);
     }
   }
 

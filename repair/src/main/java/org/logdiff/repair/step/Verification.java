@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -142,12 +144,26 @@ final class Verification {
           "logdiff could not fetch every replica, so the repair is not proven. Run this again when it can.");
     }
     Optional<Proof.Failure> failure = proof.prove(partitions, present.directory());
+    if (failure.isPresent()) {
+      checkIsOwn(proof.awaitedOf(partitions));
+    }
     boolean areEqual = comparisons.areConsistent(present.directory(), partitions);
     if (failure.isPresent()) {
       failure.get().lines().forEach(run.operator::warn);
       stopAfter(failure.get(), areEqual, partitions);
     }
     return areEqual && !comparisons.updatesStateFile() ? partitions : List.of();
+  }
+
+  /** Only the script of another topic knows whether its repair has failed, or is half done. */
+  private void checkIsOwn(List<TopicPartition> unproven) {
+    Set<String> own = run.plan.origin().topicIds().keySet();
+    if (!run.plan.steps().isEmpty() && Collections.disjoint(own, Lists.topics(unproven))) {
+      throw new Stop(
+          "an earlier script has not finished its repair of %s. Run that script again, which also undoes the changes of this one."
+              .formatted(Lists.names(unproven)),
+          proof.inWords().stream().toList());
+    }
   }
 
   /** If some replica still has the records, a rebuild gets them back without a new event. */
