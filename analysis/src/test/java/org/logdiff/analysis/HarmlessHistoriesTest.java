@@ -175,7 +175,7 @@ class HarmlessHistoriesTest {
     String text =
         "p1: protocol 1 | "
             + Stream.of("a", "b", "c")
-                .map("p1: begin %s=1 | f=1 | p1: commit | "::formatted)
+                .map("p1: begin %1$s=1 | f=1 | p1: commit | %1$s-stays=1 | "::formatted)
                 .collect(Collectors.joining())
             + "f=2 | clean | p1: begin x=1 y=1 z=1 | kill 2 | p1: abort | a=- b=- c=- | p1: begin j=1 commit | clean 1 3 | back 2";
     assertEquals(

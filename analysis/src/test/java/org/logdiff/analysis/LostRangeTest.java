@@ -95,7 +95,7 @@ class LostRangeTest {
   @Test
   void anOutageOfTheOthersLeavesBothCausesPossible() {
     assertEquals(
-        "kafka1 probably-wrong, kafka2 not-ruled-out",
+        "kafka1 not-ruled-out, kafka2 not-ruled-out",
         verdict(
             "replicas 2 | brokers 3",
             VALUES,
@@ -107,7 +107,7 @@ class LostRangeTest {
   @Test
   void aRunAtTheLogStartCanBeLostToo() {
     assertEquals(
-        "kafka1 probably-wrong, kafka2 not-ruled-out",
+        "kafka1 not-ruled-out, kafka2 not-ruled-out",
         verdict(
             "replicas 2 | brokers 3",
             VALUES.replace("a=1 | roll", "a=1 | roll | a=2 | roll").replace("f=1", "a=3 f=1"),
@@ -146,15 +146,14 @@ class LostRangeTest {
   }
 
   @Test
-  void twoReplicasThatLackTheSameRangeAreTwoWitnesses() {
+  void twoReplicasThatLackTheSameRunAreOneWitness() {
+    String restarts = "wait 5000 | kill 1 | back 1 | kill 3 | back 3 | kill 2";
+    assertEquals(
+        "kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out",
+        verdict("brokers 4", VALUES, restarts, DELETION, "back 2"));
     assertEquals(
         "kafka1 correct, kafka2 wrong, kafka3 correct",
-        verdict(
-            "brokers 4",
-            VALUES,
-            "wait 5000 | kill 1 | back 1 | kill 3 | back 3 | kill 2",
-            DELETION,
-            "back 2"));
+        verdict("brokers 4", VALUES, restarts, DELETION.replace("j=- ", ""), "back 2"));
   }
 
   @Test
@@ -168,7 +167,7 @@ class LostRangeTest {
             MERGE,
             "replace 3 from 1");
 
-    assertEquals("kafka1 not-ruled-out, kafka2 probably-wrong, kafka3 not-ruled-out", verdict);
+    assertEquals("kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out", verdict);
   }
 
   @Test

@@ -47,7 +47,7 @@ class OneRunTest {
   /** Key k was lost in an unclean election, and broker 2 missed the tombstones of five others. */
   private static final String BOTH =
       "replicas 3 | brokers 4 | k=1 | cut 2 | k=2 | clean | unclean 2 at once | back 1 3"
-          + " | a=1 | b=1 | c=1 | d=1 | e=1 | leader 1 | cut 2 | a=- | b=- | c=- | d=- | e=- | f=3 | clean"
+          + " | v=1 | a=1 | w=1 | b=1 | x=1 | c=1 | y=1 | d=1 | z=1 | e=1 | leader 1 | cut 2 | a=- | b=- | c=- | d=- | e=- | f=3 | clean"
           + " | back 2 | f=4 | clean"
           + RESTARTS;
 

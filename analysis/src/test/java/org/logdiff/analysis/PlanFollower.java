@@ -82,6 +82,7 @@ final class PlanFollower {
   private final List<Change> changes = new ArrayList<>();
   private final Set<String> skipped = new TreeSet<>();
   private int leader;
+  private int changesBeforeAnswer = Integer.MAX_VALUE;
 
   /** Whether the owner's answer has taken the place of the plan's own rebuilds and writes. */
   private boolean isSettled;
@@ -106,6 +107,11 @@ final class PlanFollower {
 
   List<Change> changes() {
     return changes;
+  }
+
+  /** Whether the owner has decided the keys before the change with this index. */
+  boolean followsAnswer(int change) {
+    return change >= changesBeforeAnswer;
   }
 
   /** The steps that can change data, and that this operator could not carry out. */
@@ -185,6 +191,7 @@ final class PlanFollower {
 
   /** The owner fills in the table, which has only the keys that the files do not decide. */
   private void decide(Assessment partition) throws IOException {
+    changesBeforeAnswer = changes.size();
     KeysInMemory saved = saved(partition);
     ScopedPartition scope =
         new ScopedPartition(

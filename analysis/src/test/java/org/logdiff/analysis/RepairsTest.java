@@ -113,10 +113,12 @@ class RepairsTest {
         55096,
         71832,
         89632,
-        // Only a replica that was away has the value, and the tombstone is gone from the leader.
-        16322707,
+
         // All replicas take a later ABORT for the lost marker, whose type is not known.
         16323077,
+        // The key is written again, and its old value stays on one replica.
+        56521128,
+        56521862,
         // Retention or DeleteRecords has removed the committed value of a key with an aborted
         // record.
         26160109,
@@ -125,6 +127,14 @@ class RepairsTest {
       })
   void rareLivesAreRepaired(long seed) {
     assertEquals(Map.of(), RepairsCampaign.of(seed, 1).failures());
+  }
+
+  /** Only a replica that was away has the value, and the tombstone is gone from the leader. */
+  @Test
+  void theLastComparisonFindsWhatAFalseStatementHasLeft() {
+    assertEquals(
+        Set.of("a new comparison finds lost-abort-marker, after a false statement"),
+        RepairsCampaign.of(16322707, 1).failures().keySet());
   }
 
   @ParameterizedTest

@@ -45,7 +45,16 @@ class ServedAbortsLawTest {
               : List.of("metadata log", "")) {
         WrittenCase written = new WrittenCase("history: " + life + "\ngiven: " + given);
         assertEquals(Set.of("kafka2"), serving("aborted", written.aftermath()), life);
-        assertEquals(Set.of("lost-abort-marker on kafka2"), findings(written), given + life);
+        // Without an older value, a missed tombstone leaves the same files.
+        assertEquals(
+            hasOlderValue ? Set.of("lost-abort-marker on kafka2") : Set.of(),
+            findings(written),
+            given + life);
+        assertEquals(
+            !hasOlderValue,
+            written.compare().partitions().getFirst().notExamined().stream()
+                .anyMatch(note -> note.what().endsWith("was aborted or deleted")),
+            given + life);
       }
     }
   }
@@ -73,6 +82,7 @@ class ServedAbortsLawTest {
         "history: p1: protocol 1 | p1: begin k=1 h=1 h=2 commit | cut 2 | k=- | f=1 | clean | back 2 | clean";
     assertFalse(findings(new WrittenCase(life)).isEmpty());
     assertEquals(Set.of(), findings(new WrittenCase(life + " | k=-")));
+    assertEquals(Set.of(), findings(new WrittenCase(life + " | k=1")));
   }
 
   /** No time passes, so no cleaner removes a marker or a tombstone that a replica still needs. */

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.advice.plan.Action;
 import org.logdiff.analysis.advice.plan.ActionType;
@@ -49,9 +52,11 @@ class SilenceTest {
         "brokers 4 | k=1 j=1 | kill 2 | kill 3 | k=- a=1 | clean | back 2 | back 3 | leader 2",
         // Only broker 2 lacks the values, which a faulty cleaner can have kept on the others.
         "brokers 4 | a=1 | roll | i=1 j=1 | roll | f=1 f=2 | roll | kill 2 | loses 2 1 | back 2 | f=3 | clean | leader 2",
-        "brokers 4 | " + MISSED + " | replace 3 from 1 | leader 2"
+        "brokers 4 | " + MISSED + " | replace 3 from 1 | leader 2",
+        // Two replicas lack a run of values, although neither can have lost a segment.
+        "brokers 4 | i=1 j=1 k=1 | kill 2 | i=- j=- k=- a=1 | clean | back 2 | leader 2"
       })
-  void oneReplicasSilenceIsAskedAboutAfterTheMoveAndThePause(String history) {
+  void oneReplicasSilenceIsAskedAboutBeforeTheMove(String history) {
     Assessment partition = assess(history);
     List<ActionType> types = types(partition);
 
@@ -59,9 +64,9 @@ class SilenceTest {
     assertEquals(List.of(), partition.deletedKeys());
     assertEquals(
         List.of(
-            ClusterAction.MOVE_LEADERSHIP,
             ClusterAction.PAUSE_COMPACTION,
             ClusterAction.DECIDE_KEYS,
+            ClusterAction.MOVE_LEADERSHIP,
             ClusterAction.REBUILD_BY_REASSIGNMENT),
         types.stream()
             .filter(
@@ -88,6 +93,34 @@ class SilenceTest {
     assertEquals(
         List.of("kafka3"),
         new RepairLeaders(partition).candidates().stream().map(AssessedReplica::name).toList());
+  }
+
+  @Test
+  void aMoveThatTwoReplicasJustifyComesFirst() {
+    List<ActionType> types = types(assess("brokers 4 | " + MISSED + " | leader 2"));
+    assertTrue(types.contains(ClusterAction.MOVE_LEADERSHIP));
+    assertTrue(
+        types.indexOf(ClusterAction.MOVE_LEADERSHIP)
+            < types.indexOf(ClusterAction.PAUSE_COMPACTION));
+  }
+
+  /** Each record is a batch of its own, so chance leaves runs of several values. */
+  @ParameterizedTest
+  @CsvSource({"0.1, 0, false", "0.5, 0, false", "0.9, 0, false", "0.1, 12, true", "0.5, 40, true"})
+  void aRunCountsIfScatteredDeletionsDoNotExplainIt(double share, int run, boolean asks) {
+    SplittableRandom random = new SplittableRandom(1);
+    List<String> keys = IntStream.range(0, 600).mapToObj(key -> "k" + key).toList();
+    List<String> deleted =
+        IntStream.range(0, keys.size())
+            .filter(key -> random.nextDouble() < share || (300 <= key && key < 300 + run))
+            .mapToObj(keys::get)
+            .toList();
+    Assessment partition =
+        assess(
+            "brokers 4 | %s=1 | kill 2 | %s=- a=1 | clean | back 2"
+                .formatted(String.join("=1 ", keys), String.join("=- ", deleted)));
+
+    assertEquals(asks, types(partition).contains(ClusterAction.DECIDE_KEYS));
   }
 
   @Test

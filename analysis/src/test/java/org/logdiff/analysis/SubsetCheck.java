@@ -138,7 +138,8 @@ final class SubsetCheck {
   }
 
   private void checkRequest() {
-    boolean suffice = !partition.provenSources().isEmpty();
+    int sources = partition.provenSources().size();
+    boolean suffice = sources > 1 || (sources == 1 && !partition.placement().isKnown());
     for (Action action : actions) {
       boolean isLeaderUnseen = unseen.contains(partition.placement().leader());
       forbid(

@@ -143,9 +143,9 @@ class TombstoneCountTest {
         life.savedKeys(partition).stream().flatMap(key -> key.proposal().stream()).toList());
   }
 
-  /** Only broker 2 keeps these live keys. */
+  /** Only broker 2 keeps these live keys. Their batch stays, so no lost segment explains that. */
   private static String lostInElection(int keys) {
-    return batch("k", keys, "1")
+    return batch("k", keys, "1").replace("]", " stays=1]")
         + " | cut 2"
         + batch("k", keys, "2")
         + " | clean | unclean 2 at once | back 1 3";

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.PlanFollower.Way;
@@ -27,6 +28,7 @@ import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.model.RepairedPartition;
 import org.logdiff.analysis.model.RepairedPartition.Change;
+import org.logdiff.analysis.model.RepairedPartition.Produce;
 import org.logdiff.analysis.model.RepairedPartition.Values;
 import org.logdiff.analysis.model.TwoFaults;
 import org.logdiff.analysis.model.TwoFaults.Draw;
@@ -37,7 +39,8 @@ import org.logdiff.analysis.report.ReplicaSummary;
 /**
  * Carries out the plans for {@link TwoFaults} on Kafka's own logs: for all replicas and for every
  * pair, with and without the metadata log, and by each way that a plan offers. If the owner answers
- * truly, each key that was right on some given replica must be right on all of them afterwards.
+ * truly, each key that was right on some given replica must be right on all of them afterwards, and
+ * no step on the way may give consumers a wrong key that they had right.
  *
  * <p>Arguments: {@code [without-lost-range] FIRST_SEED COUNT}, or {@code lay DIR SEED}.
  */
@@ -62,11 +65,23 @@ final class TwoFaultsCampaign {
           new Draw(3, Fault.CLEANER_BUG_ON_OTHERS, 3, Fault.NONE, 3),
           new Draw(3, Fault.MISSED_TOMBSTONES, 3, Fault.COMPACTED_AHEAD, 3));
 
+  private static final List<Fault> SHARED =
+      List.of(
+          Fault.SAME_RANGE_LOST_ON_OTHERS,
+          Fault.LOST_RANGE_CLONED_ON_OTHERS,
+          Fault.BEGINNING_LOST_ON_OTHERS,
+          Fault.OVERLAPPING_OUTAGES_OF_OTHERS);
+
+  /** Each gives the diagnosis a reason to blame the replica that lacks a shared fault. */
+  private static final List<Fault> BLAMABLE =
+      List.of(Fault.HARMLESS_OUTAGE, Fault.MISSED_TOMBSTONES);
+
   /** A row of the table. */
   enum Count {
     PLANS("plans carried out", false),
     REPAIRED("plans that made a wrong key right", false),
     DESTROYED("the plan made a right key wrong", true),
+    EXPOSED("a step gave consumers a wrong key that they had right", true),
     LEFT_WRONG("the plan left a key wrong that another given replica had right", true),
     NOT_FOLLOWED("judged only for harm, because the follower cannot carry out a step", false),
     WAITS("judged only for harm, because the plan waits for a leader that was not given", false),
@@ -75,6 +90,8 @@ final class TwoFaultsCampaign {
         "outside the law: a deleted key was absent only where the files show damage", false),
     HELD_BACK(
         "outside the law: a hanging transaction that the plan names holds the key back", false),
+    UNTIL_WRITTEN(
+        "outside the law: after the answer, a rebuild came before a key was written", false),
     SAMPLE("outside the law: a true answer about the sample did not hold for all keys", false),
     REFUSED("histories that Kafka itself could not go on with", false);
 
@@ -102,7 +119,8 @@ final class TwoFaultsCampaign {
   }
 
   /**
-   * Of every eight seeds, two take a known harm, one takes a single fault, and five draw freely.
+   * Of every eight seeds, two take a known harm, one takes a single fault, one a fault that two
+   * replicas share, and four draw freely.
    */
   static Draw drawOf(long seed) {
     SplittableRandom random = new SplittableRandom(~seed);
@@ -112,6 +130,14 @@ final class TwoFaultsCampaign {
       Fault marker = random.nextBoolean() ? Fault.MISSED_COMMIT : Fault.MISSED_ABORT;
       int node = random.nextInt(1, 4);
       return new Draw(3, seed % 16 == 1 ? Fault.MISSED_TOMBSTONES : marker, node, Fault.NONE, node);
+    } else if (seed % 8 == 3) {
+      Fault shared = SHARED.get(Math.floorMod(seed / 8, SHARED.size()));
+      Fault own = BLAMABLE.get(random.nextInt(BLAMABLE.size()));
+      int node = random.nextInt(1, 4);
+      // A replica that returns under a leader without the beginning would drop its own.
+      return shared == Fault.BEGINNING_LOST_ON_OTHERS || random.nextBoolean()
+          ? new Draw(3, own, node, shared, node)
+          : new Draw(3, shared, node, own, node);
     }
     int replicas = random.nextInt(5) == 0 ? 2 : 3;
     Fault first = Fault.values()[random.nextInt(Fault.COMPACTED_AHEAD.ordinal())];
@@ -258,7 +284,7 @@ final class TwoFaultsCampaign {
                       way,
                       plan.actions().stream().map(each -> each.type().id()).distinct().toList());
           of(Count.PLANS).add(name);
-          Map<Count, Set<String>> rows = judge(plan, follower.changes(), given, hasMetadata, way);
+          Map<Count, Set<String>> rows = judge(plan, follower, given, hasMetadata, way);
           if (!follower.skipped().isEmpty()) {
             // Half a plan need not repair all keys, but must not harm any.
             Set<String> left = rows.getOrDefault(Count.LEFT_WRONG, Set.of());
@@ -294,8 +320,11 @@ final class TwoFaultsCampaign {
 
     /** The keys that fall under each row. */
     private Map<Count, Set<String>> judge(
-        Plan plan, List<Change> changes, List<Integer> given, boolean hasMetadata, Way way) {
+        Plan plan, PlanFollower follower, List<Integer> given, boolean hasMetadata, Way way) {
+      List<Change> changes = follower.changes();
       Map<Count, Set<String>> rows = new EnumMap<>(Count.class);
+      Function<String, Optional<Count>> excuse =
+          key -> outsideLaw(key, plan, given, hasMetadata, way);
       for (int nodeId : cluster.nodeIds()) {
         Set<String> before = wrongBefore.get(nodeId);
         Set<String> after = wrongAfter(changes, nodeId);
@@ -303,24 +332,50 @@ final class TwoFaultsCampaign {
           rows.computeIfAbsent(Count.REPAIRED, any -> new TreeSet<>());
         }
         for (String key : after) {
-          boolean wasKnown = given.stream().anyMatch(id -> !wrongBefore.get(id).contains(key));
+
           // No plan can repair a replica that was not given, but a plan can harm that replica.
-          if (wasKnown && (given.contains(nodeId) || !before.contains(key))) {
-            Count count = before.contains(key) ? Count.LEFT_WRONG : Count.DESTROYED;
-            if (isLackedByTwo(key, given, hasMetadata)) {
-              count = Count.TWO_LACK;
-            } else if (isBehindDamage(key, given, plan.assessments().get(0))) {
-              count = Count.BEHIND_DAMAGE;
-            } else if (isHeldBack(key, given, plan)) {
-              count = Count.HELD_BACK;
-            } else if (way == Way.BY_SAMPLE) {
-              count = Count.SAMPLE;
-            }
-            rows.computeIfAbsent(count, any -> new TreeSet<>()).add(key);
+          if (wasKnown(key, given) && (given.contains(nodeId) || !before.contains(key))) {
+            note(before.contains(key) ? Count.LEFT_WRONG : Count.DESTROYED, key, rows, excuse);
+          }
+        }
+      }
+      for (int i = 0; i < changes.size(); i++) {
+        for (String key : wrong(outcome(changes).afterEachChange().get(i))) {
+          if (wasKnown(key, given) && !wrongBefore.get(cluster.leaderId()).contains(key)) {
+            boolean isWrittenLater =
+                follower.followsAnswer(i)
+                    && changes.stream()
+                        .skip(i)
+                        .anyMatch(each -> each instanceof Produce write && write.key().equals(key));
+            note(isWrittenLater ? Count.UNTIL_WRITTEN : Count.EXPOSED, key, rows, excuse);
           }
         }
       }
       return rows;
+    }
+
+    private boolean wasKnown(String key, List<Integer> given) {
+      return given.stream().anyMatch(id -> !wrongBefore.get(id).contains(key));
+    }
+
+    private static void note(
+        Count count,
+        String key,
+        Map<Count, Set<String>> rows,
+        Function<String, Optional<Count>> excuse) {
+      rows.computeIfAbsent(excuse.apply(key).orElse(count), _ -> new TreeSet<>()).add(key);
+    }
+
+    private Optional<Count> outsideLaw(
+        String key, Plan plan, List<Integer> given, boolean hasMetadata, Way way) {
+      if (isLackedByTwo(key, given, hasMetadata)) {
+        return Optional.of(Count.TWO_LACK);
+      } else if (isBehindDamage(key, given, hasMetadata, plan.assessments().get(0))) {
+        return Optional.of(Count.BEHIND_DAMAGE);
+      } else if (isHeldBack(key, given, plan)) {
+        return Optional.of(Count.HELD_BACK);
+      }
+      return Optional.of(Count.SAMPLE).filter(_ -> way == Way.BY_SAMPLE);
     }
 
     /** Leaves out the keys that later go wrong on this replica even if nothing is done. */
@@ -358,14 +413,19 @@ final class TwoFaultsCampaign {
           hasMetadata
               && draw.second() == Fault.REASSIGNED_FROM_OTHER
               && lacking.containsAll(List.of(draw.firstNode(), draw.secondNode()));
-      return lacking.size() == 2 && !isCopyShown;
+      return lacking.size() == 2
+          && !isCopyShown
+          && !SHARED.contains(draw.first())
+          && !SHARED.contains(draw.second());
     }
 
     /**
      * Damage is a reason to copy the records that it hides. If all intact replicas have kept a
-     * deleted value there, no file can show that.
+     * deleted value there, no file can show that. The same holds below a log start, unless the
+     * metadata log shows their outages.
      */
-    private boolean isBehindDamage(String key, List<Integer> given, Assessment partition) {
+    private boolean isBehindDamage(
+        String key, List<Integer> given, boolean hasMetadata, Assessment partition) {
       OptionalLong offset =
           given.stream().flatMapToLong(id -> cluster.offsetOn(id, key).stream()).max();
       return !truth.containsKey(key)
@@ -373,7 +433,7 @@ final class TwoFaultsCampaign {
           && partition.facts().replicas().stream()
               .filter(each -> !wrongBefore.get(each.nodeId()).contains(key))
               .allMatch(each ->
-                  offset.getAsLong() < each.logStartOffset()
+                  (offset.getAsLong() < each.logStartOffset() && !hasMetadata)
                       || isDamagedAt(offset.getAsLong(), each, partition));
     }
 

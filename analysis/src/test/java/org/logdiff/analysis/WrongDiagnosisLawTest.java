@@ -49,7 +49,7 @@ class WrongDiagnosisLawTest {
   void noRebuildWriteOrStartCostsAValue() {
     holds(
         "replicas",
-        LongStream.of(3, 9, 17, 35, 42, 60, 79, 87, 91, 110, 147, 175, 216, 353, 402211),
+        LongStream.of(3, 9, 17, 35, 42, 60, 79, 87, 91, 110, 147, 159, 175, 216, 353, 402211),
         Effort.of(16, 300),
         "rebuild-on-disk",
         "write-tombstones",

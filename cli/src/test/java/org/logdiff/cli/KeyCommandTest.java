@@ -118,7 +118,7 @@ class KeyCommandTest {
   @Test
   void whatIsNotThereIsSaid() {
     assertTrue(
-        out(0, "key", "none", LOST, "-t", "foo")
+        out(3, "key", "none", LOST, "-t", "foo")
             .startsWith("No record with this key in 3 replicas"));
     assertTrue(out(2, "key", "none", LOST, "-t", "bar").contains("bar: not found"));
     assertTrue(out(2, "key", "sha256:9da", LOST).contains("too short"));

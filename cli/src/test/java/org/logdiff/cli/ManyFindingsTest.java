@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -188,11 +191,33 @@ class ManyFindingsTest {
       for (int key = 0; node == 2 && key < lostKeys; key++) {
         append(log, key, "key-" + key);
       }
+      if (node != 2 && lostKeys > 0) {
+        appendEmptied(log, lostKeys - 1);
+      }
       for (int key = 0; key <= lostKeys; key++) {
         append(log, lostKeys + 2L * key, "alive-" + key);
       }
       Files.write(directory.resolve("00000000000000000000.log"), log.toByteArray());
     }
+  }
+
+  /** The cleaner keeps a producer's last batch, which shows that no segment was lost there. */
+  private static void appendEmptied(ByteArrayOutputStream log, long lastOffset) {
+    ByteBuffer batch = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+    DefaultRecordBatch.writeEmptyHeader(
+        batch,
+        RecordBatch.CURRENT_MAGIC_VALUE,
+        RecordBatch.NO_PRODUCER_ID,
+        RecordBatch.NO_PRODUCER_EPOCH,
+        RecordBatch.NO_SEQUENCE,
+        0,
+        lastOffset,
+        0,
+        TimestampType.CREATE_TIME,
+        WRITTEN_MS + lastOffset,
+        false,
+        false);
+    log.writeBytes(batch.array());
   }
 
   static void append(ByteArrayOutputStream log, long offset, String key) {

@@ -141,12 +141,13 @@ class UnseenReplicaLawTest {
   }
 
   @Test
-  void aProvenRepairStaysAndEndsWithAComparisonOfAllReplicas() {
-    String text =
-        without(Samples.named("lost-abort-marker-tv2-killed"), 3, "-p", "foo-0", "--plan");
+  void aRepairFromOneSourceWaitsForTheThirdUnlessItIsLost() {
+    Sample sample = Samples.named("lost-abort-marker-tv2-killed");
+    String text = without(sample, 3, "-p", "foo-0");
+    assertTrue(text.contains("Compare again with broker 3; the repair of foo-0 depends"), text);
+    text = without(sample, 3, "-p", "foo-0", "--plan", "--cannot-answer");
     assertTrue(text.contains("Start brokers 1 and 3, and let broker 1 lead foo-0"), text);
     assertTrue(text.contains("Rebuild foo-0 on broker 2"), text);
-    assertTrue(text.contains("OTHER_DIR... --require-all-replicas"), text);
   }
 
   @Test

@@ -47,6 +47,8 @@ public record NotExamined(
     LEFT_OUT_INPUT,
     /** The replica has a value that another one lacks, and may have missed its tombstone. */
     KEY_MAY_BE_DELETED,
+    /** No compared replica can show what the replica has missed in a long outage. */
+    UNCHECKED_OUTAGE,
     /** The partition is offline. The subject of the note is its name. */
     NO_LEADER,
     /** The order of the next starts decides whether records are lost. */

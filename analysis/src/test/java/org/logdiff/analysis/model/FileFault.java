@@ -46,7 +46,18 @@ public enum FileFault {
 
   /** Does nothing if the directory has no such file. */
   void strike(Path directory, Place place, SplittableRandom random) throws IOException {
-    for (Path file : targets(directory, place)) {
+    strike(targets(directory, place), random);
+  }
+
+  /** Hits all closed segments from a base offset on. */
+  void strikeFrom(Path directory, long baseOffset, SplittableRandom random) throws IOException {
+    List<Path> logs = files(directory, ".log");
+    Path first = directory.resolve("%020d.log".formatted(baseOffset));
+    strike(logs.subList(logs.indexOf(first), logs.size() - 1), random);
+  }
+
+  private void strike(List<Path> targets, SplittableRandom random) throws IOException {
+    for (Path file : targets) {
       byte[] bytes = Files.readAllBytes(file);
       int entries = bytes.length / TransactionIndex.ENTRY_SIZE_BYTES;
       switch (this) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.record.internal.ControlRecordType;
@@ -92,6 +94,24 @@ final class KafkaReplica implements AutoCloseable {
     if (!keepsCleanerCheckpoint) {
       new LogDirWriter(logDir, failures).checkpoint("cleaner-offset-checkpoint", Map.of());
     }
+  }
+
+  /** Replaces the partition's files, while both brokers are stopped. */
+  void takeFilesOf(KafkaReplica original) throws IOException {
+    Utils.delete(directory().toFile());
+    Files.createDirectory(directory());
+    try (Stream<Path> files = Files.list(original.directory())) {
+      for (Path file : files.toList()) {
+        Files.copy(file, directory().resolve(file.getFileName()));
+      }
+    }
+    String checkpoint = "cleaner-offset-checkpoint";
+    Files.copy(
+        original.logDir.resolve(checkpoint),
+        logDir.resolve(checkpoint),
+        StandardCopyOption.REPLACE_EXISTING);
+    recoveryPoint = original.recoveryPoint;
+    logStartOffset = original.logStartOffset;
   }
 
   boolean isStuck() {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,10 +45,13 @@ public final class RepairedPartition {
   /**
    * The values that a consumer gets, by node id and key.
    *
+   * @param afterEachChange what the leader serves
    * @param later after delete.retention.ms has passed twice, with three passes of each cleaner
    */
   public record Values(
-      Map<Integer, Map<String, String>> atOnce, Map<Integer, Map<String, String>> later) {}
+      List<Map<String, String>> afterEachChange,
+      Map<Integer, Map<String, String>> atOnce,
+      Map<Integer, Map<String, String>> later) {}
 
   private final FixedTime time;
   private final List<KafkaReplica> replicas;
@@ -86,8 +90,10 @@ public final class RepairedPartition {
       for (KafkaReplica replica : replicas) {
         replica.start();
       }
+      List<Map<String, String>> afterEachChange = new ArrayList<>();
       for (Change change : changes) {
         undergo(change);
+        afterEachChange.add(valuesOn(leader));
       }
       Map<Integer, Map<String, String>> atOnce = values();
       for (int pass = 0; pass < 3; pass++) {
@@ -98,7 +104,7 @@ public final class RepairedPartition {
         }
         time.sleep(KafkaPartition.DELETE_RETENTION_MS + KafkaPartition.HOUR_MS);
       }
-      return new Values(atOnce, values());
+      return new Values(afterEachChange, atOnce, values());
     } finally {
       for (KafkaReplica replica : replicas) {
         replica.close();
@@ -142,17 +148,21 @@ public final class RepairedPartition {
   private Map<Integer, Map<String, String>> values() throws IOException {
     Map<Integer, Map<String, String>> byNode = new TreeMap<>();
     for (KafkaReplica replica : replicas) {
-      Map<String, String> values = new TreeMap<>();
-      for (Record record : replica.consume()) {
-        if (record.hasValue()) {
-          values.put(Utils.utf8(record.key()), Utils.utf8(record.value()));
-        } else {
-          values.remove(Utils.utf8(record.key()));
-        }
-      }
-      values.remove(FILLER_KEY);
-      byNode.put(replica.nodeId, values);
+      byNode.put(replica.nodeId, valuesOn(replica));
     }
     return byNode;
+  }
+
+  private static Map<String, String> valuesOn(KafkaReplica replica) throws IOException {
+    Map<String, String> values = new TreeMap<>();
+    for (Record record : replica.consume()) {
+      if (record.hasValue()) {
+        values.put(Utils.utf8(record.key()), Utils.utf8(record.value()));
+      } else {
+        values.remove(Utils.utf8(record.key()));
+      }
+    }
+    values.remove(FILLER_KEY);
+    return values;
   }
 }

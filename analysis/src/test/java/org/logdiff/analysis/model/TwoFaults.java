@@ -48,7 +48,15 @@ public final class TwoFaults extends KafkaPartition {
     REASSIGNED_FROM_OTHER,
     /** The same on the broker's disk, of which the metadata log shows only a restart. */
     COPIED_FROM_OTHER,
-    NONE
+    NONE,
+    /** One script removes or empties the same segments on both other replicas. */
+    SAME_RANGE_LOST_ON_OTHERS,
+    /** One other replica loses segments, and the third is seeded from a snapshot of its disk. */
+    LOST_RANGE_CLONED_ON_OTHERS,
+    /** Both other replicas lose their first segment, while this one leads. */
+    BEGINNING_LOST_ON_OTHERS,
+    /** Both other replicas miss tombstones, and one of them returns later. */
+    OVERLAPPING_OUTAGES_OF_OTHERS
   }
 
   /** The two faults in their order, each with the node id of its replica. */
@@ -186,7 +194,58 @@ public final class TwoFaults extends KafkaPartition {
         copyOnDisk(replica, false);
       }
       case NONE -> {}
+      case SAME_RANGE_LOST_ON_OTHERS -> loseRange(others(replica));
+      case LOST_RANGE_CLONED_ON_OTHERS -> {
+        loseRange(others(replica).subList(0, 1));
+        seed(others(replica).getLast(), others(replica).getFirst());
+      }
+      case BEGINNING_LOST_ON_OTHERS -> {
+        elect(replica);
+        for (KafkaReplica each : others(replica)) {
+          strike(each, FileFault.SEGMENT_REMOVED, FileFault.Place.FIRST);
+        }
+      }
+      case OVERLAPPING_OUTAGES_OF_OTHERS -> {
+        for (KafkaReplica each : others(replica)) {
+          stop(each);
+        }
+        for (KafkaReplica each : others(replica)) {
+          delete(null);
+          rounds(4);
+          start(each);
+        }
+      }
     }
+  }
+
+  private List<KafkaReplica> others(KafkaReplica replica) {
+    return replicas.stream().filter(each -> each != replica).toList();
+  }
+
+  /** The range has only live keys. The cleaner may then merge its neighbours. */
+  private void loseRange(List<KafkaReplica> losers) throws IOException, GeneralSecurityException {
+    long firstOffset = losers.getFirst().log().logEndOffset();
+    roll();
+    writeQuietKeys(null, random.nextInt(20, 60));
+    roll();
+    FileFault fault = random.nextBoolean() ? FileFault.SEGMENT_REMOVED : FileFault.SEGMENT_EMPTIED;
+    for (KafkaReplica loser : losers) {
+      stop(loser);
+      fault.strikeFrom(loser.directory(), firstOffset, random);
+      start(loser);
+    }
+    if (random.nextBoolean()) {
+      replicas.forEach(each -> each.configure(config(4 * SEGMENT_BYTES)));
+      compactForDays(1);
+    }
+  }
+
+  private void seed(KafkaReplica clone, KafkaReplica original) throws IOException {
+    stop(clone);
+    stop(original);
+    clone.takeFilesOf(original);
+    start(original);
+    start(clone);
   }
 
   private void writeQuietKeys(Producer producer, int count) throws IOException {

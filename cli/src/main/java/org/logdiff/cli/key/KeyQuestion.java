@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
@@ -20,6 +22,7 @@ import org.logdiff.analysis.command.key.KeyDiagnosis;
 import org.logdiff.analysis.command.key.KeyForm;
 import org.logdiff.analysis.command.key.KeyInquiry;
 import org.logdiff.analysis.command.key.StoredKey;
+import org.logdiff.analysis.command.key.TopicFacts;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
@@ -31,6 +34,7 @@ import org.logdiff.cli.key.cause.AnswerWords;
 import org.logdiff.cli.key.cause.ComparisonWords;
 import org.logdiff.cli.key.cause.GroupOffsetWords;
 import org.logdiff.cli.key.cause.LongerKeys;
+import org.logdiff.cli.key.cause.MissingReplicaWords;
 import org.logdiff.cli.key.cause.ReaderWords;
 import org.logdiff.cli.key.cause.StableOffsetWords;
 import org.logdiff.cli.key.history.KeyHistory;
@@ -43,6 +47,8 @@ import org.logdiff.format.TopicPartition;
  * Asks for the cause behind each key that a search has found, and behind the key as it was typed.
  */
 final class KeyQuestion {
+  private static final int MOST_OBJECTIONS = 3;
+
   private final KeyInquiry inquiry;
   private final KeyForm.Reader forms;
   private final Optional<Bytes> typed;
@@ -51,6 +57,9 @@ final class KeyQuestion {
   private final Set<String> topicsWithKey = new HashSet<>();
   private Map<String, Assessment> compared = Map.of();
   private List<CheckedPartition> checked = List.of();
+
+  /** The partitions that a reader of an absent key may be told to read again. */
+  private List<TopicFacts.Searched> reloaded = List.of();
 
   /**
    * @param typed the key, if it was given as text
@@ -90,10 +99,22 @@ final class KeyQuestion {
     inquiry.follow(brokers, isWanted, keys, topicsWithKey);
   }
 
-  /** Compares the partitions that have the key, so that the answer is no surer than that. */
+  /**
+   * Compares the partitions that have the key, so that the answer is no surer than that. For an
+   * absent key, it compares the topics that a reader may be told to read again.
+   */
   void compare(Console console, List<List<Path>> brokers, KeySearch found, KeyDiagnosis diagnosis) {
+    if (found.histories().isEmpty()
+        && diagnosis.answers().isEmpty()
+        && diagnosis.mayHaveLostValues().isEmpty()) {
+      reloaded =
+          diagnosis.topicsOf(diagnosis.mayHaveLostTombstones()).stream()
+              .flatMap(topic -> topic.partitions().stream())
+              .toList();
+    }
     List<String> partitions =
-        Stream.concat(
+        Stream.of(
+                reloaded(replicas -> replicas > 1),
                 found.histories().stream()
                     .filter(
                         each -> each.replicas().size() > 1 || ComparisonWords.mayLackRecord(each))
@@ -102,6 +123,7 @@ final class KeyQuestion {
                     .map(KeyAnswer::subject)
                     .filter(key -> !key.stops().isEmpty())
                     .map(key -> key.partition().toString()))
+            .flatMap(Function.identity())
             .distinct()
             .toList();
     try (ProgressLine progress = console.progress()) {
@@ -111,13 +133,21 @@ final class KeyQuestion {
     }
   }
 
-  /** A replica that has the key and cannot be compared with another one is checked by itself. */
+  private Stream<String> reloaded(IntPredicate hasReplicas) {
+    return reloaded.stream()
+        .filter(each -> hasReplicas.test(each.replicas()))
+        .map(each -> each.partition().toString());
+  }
+
+  /** A replica that cannot be compared with another one is checked by itself. */
   void check(Console console, List<List<Path>> brokers, KeySearch found, GivenConfig config) {
     CheckRequest.Builder request = CheckRequest.builder().config(config);
     List<String> alone =
-        found.histories().stream()
-            .filter(each -> each.replicas().size() == 1)
-            .map(KeyHistory::partition)
+        Stream.concat(
+                reloaded(replicas -> replicas == 1),
+                found.histories().stream()
+                    .filter(each -> each.replicas().size() == 1)
+                    .map(KeyHistory::partition))
             .distinct()
             .toList();
     if (alone.isEmpty()) {
@@ -133,16 +163,25 @@ final class KeyQuestion {
     }
   }
 
-  /** What the comparison or the check has left open in the partitions that have the key. */
+  /** What the comparison or the check has left open in the partitions that the answer is about. */
   List<String> doubts(KeySearch found) {
-    return Stream.concat(
+    return Stream.of(
             found.histories().stream()
                 .map(KeyHistory::partition)
                 .distinct()
                 .flatMap(partition -> assessment(partition).stream())
                 .flatMap(partition -> ComparisonWords.doubtAbout(partition).stream()),
-            checked.stream().flatMap(each -> ComparisonWords.doubtAbout(each).stream()))
+            reloaded(_ -> true)
+                .flatMap(partition -> assessment(partition).stream())
+                .flatMap(partition -> ComparisonWords.objectionTo(partition).stream())
+                .limit(MOST_OBJECTIONS),
+            doubtsOfCheck())
+        .flatMap(Function.identity())
         .toList();
+  }
+
+  private Stream<String> doubtsOfCheck() {
+    return checked.stream().flatMap(each -> ComparisonWords.doubtAbout(each).stream());
   }
 
   void readGroupsIn(List<Path> logDirs) {
@@ -157,7 +196,7 @@ final class KeyQuestion {
   List<Answer> answers(KeyDiagnosis diagnosis, KeySearch search, KeyDisclosure keys) {
     if (diagnosis.answers().isEmpty() && search.replicasSearched() > 0) {
       return search.histories().isEmpty()
-          ? List.of(ofAbsentKey(diagnosis, search))
+          ? List.of(ofAbsentKey(diagnosis, search, keys))
           : search.histories().stream()
               .flatMap(history ->
                   assessment(history.partition())
@@ -210,10 +249,24 @@ final class KeyQuestion {
     return status;
   }
 
-  private Answer ofAbsentKey(KeyDiagnosis diagnosis, KeySearch search) {
-    Answer answer = ReaderWords.of(diagnosis, search.replicasSearched(), search.gaps().isEmpty());
-    longer.ifPresent(keys -> keys.addTo(answer));
+  private Answer ofAbsentKey(KeyDiagnosis diagnosis, KeySearch search, KeyDisclosure keys) {
+    Answer answer =
+        ReaderWords.of(
+            diagnosis, search.replicasSearched(), search.gaps().isEmpty(), logs(diagnosis, search));
+    longer.ifPresent(each -> each.addTo(answer, keys));
     return answer;
+  }
+
+  private ReaderWords.Logs logs(KeyDiagnosis diagnosis, KeySearch search) {
+    if (doubtsOfCheck().findAny().isPresent()) {
+      return ReaderWords.Logs.NOT_WHOLE;
+    } else if (!doubts(search).isEmpty()
+        || !search.gaps().isEmpty()
+        || diagnosis.topics().stream().anyMatch(each -> !each.unread().isEmpty())
+        || MissingReplicaWords.mayAnyLackTombstones(diagnosis)) {
+      return ReaderWords.Logs.IN_DOUBT;
+    }
+    return reloaded.isEmpty() ? ReaderWords.Logs.NOT_COMPARED : ReaderWords.Logs.WHOLE_AND_EQUAL;
   }
 
   private Answer withComparison(Answer answer, KeySearch search, KeyDisclosure keys) {

@@ -32,7 +32,7 @@ public record ApplicationQuestion(
     UNCLEAN_ELECTION,
     NO_REPLICA_IS_LIKELY_RIGHT,
     SOURCE_IS_WRONG_ELSEWHERE,
-    /** One replica stands against the others, and no finding favours it. */
+    /** One witness stands against the others, and no finding favours it. */
     NO_MAJORITY
   }
 
@@ -90,7 +90,10 @@ public record ApplicationQuestion(
         Doubt.NO_MAJORITY,
         names(
             own,
-            each -> provenIn.isEmpty() && each.sources().size() == 1 && each.lacking().isEmpty()));
+            each ->
+                provenIn.isEmpty()
+                    && (each.sources().size() == 1 || each.silence().isDueToCopy())
+                    && each.lacking().isEmpty()));
     doubts.values().removeIf(List::isEmpty);
     List<String> inputs =
         all.stream()

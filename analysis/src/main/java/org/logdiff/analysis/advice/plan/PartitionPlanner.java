@@ -330,9 +330,10 @@ final class PartitionPlanner {
   }
 
   /**
-   * Row "wrong leader". A move loses no record, so it never waits for an answer. But a replica that
-   * catches up copies the new leader's faults. If the files show that the next leader lacks live
-   * keys, only a rebuild from that replica is a reason to move.
+   * Row "wrong leader". A move changes what consumers get, so it waits for the answer if it rests
+   * on one replica's silence. Then, and if the files show that the next leader lacks live keys,
+   * only a rebuild from that replica is a reason to move. A replica that catches up copies the new
+   * leader's faults.
    */
   private void moveLeadership(List<Finding> findings) {
     RepairLeaders leaders = new RepairLeaders(assessment);
@@ -340,15 +341,20 @@ final class PartitionPlanner {
     boolean hidesLiveKeys =
         leaders.next().stream()
             .anyMatch(next -> TooFewOffsets.areLackedBy(next.name(), assessment.findings()));
+    boolean waitsForAnswer = assessment.leadsOnSilence(leaders.candidates());
     if (!leaders.mustMove()
         || waitsForSalvage()
-        || (hidesLiveKeys && !isAnyRebuilt())
+        || ((hidesLiveKeys || waitsForAnswer) && !isAnyRebuilt())
         || (!hasSource && !placement.outOfIsr().isEmpty())) {
       return;
     }
-    actions
-        .add(MOVE_LEADERSHIP, null, findings)
-        .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource);
+    PartitionActions.Draft move =
+        actions
+            .add(MOVE_LEADERSHIP, null, findings)
+            .requiring(Precondition.ALL_REPLICAS_IN_ISR, !hasSource);
+    if (waitsForAnswer) {
+      keys.afterDecision(move).in(Phase.REBUILD);
+    }
     if (!placement.isKnown() || !leaders.order().equals(leaders.assigned())) {
       actions.add(RESTORE_PREFERRED_LEADERS, null, findings);
     }

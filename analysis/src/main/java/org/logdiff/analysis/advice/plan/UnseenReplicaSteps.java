@@ -12,8 +12,8 @@ import org.logdiff.analysis.diagnosis.assess.UnseenReplicas;
  * Rows "replica not given" and "leader not given" of docs/reference/plan.md. A replica that was not
  * given may be correct, or may confirm what only one compared replica shows. The repair is then a
  * rebuild that needs no decision. So the plan asks for that replica before it asks anybody else,
- * and before it gives up any record. A rebuild copies the leader, so it always waits for a leader
- * that was not compared.
+ * before it gives up any record, and before it copies a source that nothing confirms. A rebuild
+ * copies the leader, so it always waits for a leader that was not compared.
  */
 final class UnseenReplicaSteps {
   private UnseenReplicaSteps() {}
@@ -29,20 +29,21 @@ final class UnseenReplicaSteps {
         partition.isLeaderUnseen()
             && settling.stream()
                 .anyMatch(each -> each.type() == ClusterAction.REBUILD_BY_REASSIGNMENT);
+    // The plan cannot wait for a replica that may not exist, and start has no option to go on
+    // without one.
+    boolean canWait = unseen.exist() && partition.facts().command().aboutToStart().isEmpty();
     boolean mayDecide =
-        (unseen.exist() || unseen.areLikely())
+        (partition.provenSources().isEmpty()
+                ? unseen.exist() || unseen.areLikely()
+                : partition.provenSources().size() == 1 && canWait)
             && !unseen.areUnavailable()
-            && !settling.isEmpty()
-            && partition.provenSources().isEmpty();
+            && !settling.isEmpty();
     if (!(copiesUnseen || mayDecide)
         || partition.isMetadataLog()
         || partition.hasUnreadableReplica()) {
       return actions;
     }
-    // The plan cannot wait for a replica that may not exist, and start has no option to go on
-    // without one.
-    boolean waits =
-        copiesUnseen || (unseen.exist() && partition.facts().command().aboutToStart().isEmpty());
+    boolean waits = copiesUnseen || canWait;
     PartitionActions request = new PartitionActions(partition);
     settling.forEach(action ->
         request.add(
@@ -102,6 +103,11 @@ final class UnseenReplicaSteps {
    * replica, which should go on leading, or a wrong one, which no follower should copy.
    */
   private static boolean isPremature(Action action, Assessment partition) {
+    if (action.type() == ClusterAction.MOVE_LEADERSHIP
+        && action.targets().getFirst().leaders().candidates().stream()
+            .anyMatch(partition::hasUncheckedOutage)) {
+      return true;
+    }
     if (action.type() == ClusterAction.MOVE_LEADERSHIP || action.type() == ClusterAction.CATCH_UP) {
       return partition.replicas().stream()
           .map(AssessedReplica::broker)

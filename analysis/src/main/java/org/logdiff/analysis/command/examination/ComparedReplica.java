@@ -107,6 +107,8 @@ public record ComparedReplica(PartitionReport partition, ReplicaSummary replica)
                     isUndecided || note.replica() == null || note.replica().equals(replica.name())),
             partition.findings().stream()
                 .filter(finding -> isUndecided && VerdictRule.leavesOpen(finding))
+                // No command that reads the records goes by the time index.
+                .filter(finding -> finding.kind() != FindingKind.TIME_INDEX_WRONG_ENTRY)
                 .limit(1)
                 .map(finding ->
                     new NotExamined(

@@ -224,6 +224,22 @@ public final class Assessment {
                         silence.separates(replicas.indexOf(source), replicas.indexOf(other))));
   }
 
+  /**
+   * Whether moving the leadership to one of these changes a key on one replica's silence. A
+   * partition without a leader serves nothing that could change.
+   */
+  public boolean leadsOnSilence(List<AssessedReplica> candidates) {
+    if (!placement().isKnown()) {
+      return restsOnSilence(candidates);
+    }
+    return replicas.stream()
+        .filter(leader -> placement().isLeader(leader.broker()) && !candidates.contains(leader))
+        .anyMatch(leader ->
+            candidates.stream()
+                .anyMatch(
+                    next -> silence().separates(replicas.indexOf(next), replicas.indexOf(leader))));
+  }
+
   /** In a topic that is not compacted, no cleaner can have removed a record that is absent. */
   public Silence silence() {
     return disputes().silence().exists() && mayBeCompacted() ? disputes().silence() : Silence.NONE;
@@ -510,6 +526,13 @@ public final class Assessment {
     return facts.comparison().notExamined().stream()
         .anyMatch(note ->
             note.has(NotExamined.Cause.COPIED_LATER) && replica.name().equals(note.replica()));
+  }
+
+  /** Whether no compared replica can show what this one has missed in a long outage. */
+  public boolean hasUncheckedOutage(AssessedReplica replica) {
+    return facts.comparison().notExamined().stream()
+        .anyMatch(note ->
+            note.has(NotExamined.Cause.UNCHECKED_OUTAGE) && replica.name().equals(note.replica()));
   }
 
   /** Whether something was not examined that could change the verdict. */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.report.DifferingKeys;
@@ -43,7 +42,10 @@ public record KeyRepair(
     WRITTEN_KEYS,
     /** The replica may have given a transaction the wrong outcome. */
     REBUILD,
-    /** A copy of the replica would be stuck, have wrong outcomes, or lack the latest records. */
+    /**
+     * A copy of the replica would be stuck, have wrong outcomes, or lack its first or latest
+     * records.
+     */
     REBUILD_FROM_OTHER
   }
 
@@ -120,26 +122,11 @@ public record KeyRepair(
         copied, writes ? faulty : differing, faulty, eligible, !likely.isEmpty(), writes);
   }
 
-  /**
-   * If the leadership must leave a wrong replica, it does not go to a source that lacks a value
-   * which all other replicas have, because that source may have lost a segment.
-   */
+  /** The sources that can take over without a question; all sources if none can. */
   private List<AssessedReplica> nextLeaders(Assessment partition) {
-    if (partition.lacking().stream()
-        .noneMatch(each -> partition.placement().isLeader(each.broker()))) {
-      return sources;
-    }
-    List<AssessedReplica> complete =
-        sources.stream().filter(each -> !lacksValueOfAllOthers(partition, each)).toList();
-    return complete.isEmpty() ? sources : complete;
-  }
-
-  private static boolean lacksValueOfAllOthers(Assessment partition, AssessedReplica replica) {
-    int number = partition.replicas().indexOf(replica);
-    return partition.disputes().keys().stream()
-        .anyMatch(key ->
-            IntStream.range(0, partition.replicas().size())
-                .allMatch(each -> key.hasValueOn(each) == (each != number)));
+    List<AssessedReplica> ready =
+        sources.stream().filter(each -> !partition.leadsOnSilence(List.of(each))).toList();
+    return ready.isEmpty() ? sources : ready;
   }
 
   /** The sources that are not shown to lack live keys; all sources if each of them does. */
@@ -174,6 +161,8 @@ public record KeyRepair(
   private static boolean differsOnlyIn(Assessment partition, boolean orIndexes) {
     DifferingKeys keys = partition.facts().comparison().differingKeys();
     Predicate<Finding> isOfIndex = each -> orIndexes && KindTable.isFaultOfIndex(each.kind());
+    Predicate<Finding> isOfFirstKeys =
+        each -> KindTable.lacksBeginning(each) && partition.isCompacted();
     return partition.findings().stream().anyMatch(isOfIndex.or(KindMeaning::asksWhoIsCorrect))
         && !partition.isMetadataLog()
         && !partition.hasUnreadableReplica()
@@ -181,7 +170,8 @@ public record KeyRepair(
         && !keys.hasUnreadableRecords()
         && keys.notListed() == 0
         && partition.facts().knownFindings().stream().noneMatch(KindMeaning::asksWhoIsCorrect)
-        && partition.allFindings().stream().allMatch(isOfIndex.or(KeyRepair::costsOnlyKeys))
+        && partition.allFindings().stream()
+            .allMatch(isOfIndex.or(KeyRepair::costsOnlyKeys).or(isOfFirstKeys))
         && keys.disputes().areKnown();
   }
 
@@ -208,6 +198,7 @@ public record KeyRepair(
         || partition.findings().stream()
             .anyMatch(each ->
                 replica.name().equals(each.replica()) && KindTable.isFaultOfIndex(each.kind()))
+        || own.stream().anyMatch(KindTable::lacksBeginning)
         || (!own.isEmpty() && (partition.isStopped(replica) || partition.isOutOfSync(replica)))) {
       return Need.REBUILD_FROM_OTHER;
     }
@@ -266,7 +257,8 @@ public record KeyRepair(
   static boolean isAboutKeys(NotExamined note) {
     return note.has(NotExamined.Cause.UNKNOWN_OUTCOME)
         || note.has(NotExamined.Cause.TRUNCATED_RECORD)
-        || note.has(NotExamined.Cause.KEY_MAY_BE_DELETED);
+        || note.has(NotExamined.Cause.KEY_MAY_BE_DELETED)
+        || note.has(NotExamined.Cause.UNCHECKED_OUTAGE);
   }
 
   /** Between replicas that all have faults, a move of the leadership would only expose others. */

@@ -18,7 +18,9 @@ public enum ReplicaState {
   NOT_RULED_OUT,
   /** It ends in records that were never committed, and that its broker will truncate. */
   DIVERGED_TAIL,
-  /** Part of it was not examined, or the replicas contradict each other. */
+  /**
+   * Part of it was not examined, one of its files is faulty, or the replicas contradict each other.
+   */
   IN_DOUBT,
   /** It was examined by itself. */
   NOT_COMPARED,

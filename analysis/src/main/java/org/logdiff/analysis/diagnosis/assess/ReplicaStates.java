@@ -14,6 +14,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.ReplicaSummary;
+import org.logdiff.analysis.report.Verdict;
 
 /**
  * Which replicas are wrong and which are correct. One is correct only if no finding, known ones
@@ -203,7 +204,9 @@ public final class ReplicaStates {
                   : ReplicaState.DIVERGED_TAIL;
           case NONE ->
               finding.kind() != FindingKind.VALUE_OUTLIVES_TOMBSTONE
-                  ? null
+                  ? KindTable.of(finding).verdict() == Verdict.CONSISTENT
+                      ? null
+                      : ReplicaState.IN_DOUBT
                   : isOnlyProbable(finding) ? ReplicaState.PROBABLY_WRONG : ReplicaState.WRONG;
         };
     if (state != null) {

@@ -10,7 +10,8 @@ import java.util.List;
  *
  * @param targets by source, a bit for each replica that may not be given what the source has
  * @param isDueToCopy whether a second replica lacks a value too, but has copied that part of its
- *     log. Evidence that shows less of the past, such as a backup, can miss that.
+ *     log, or lacks the same run. Evidence that shows less of the past, such as a backup, can miss
+ *     that.
  */
 public record Silence(List<Integer> targets, boolean isDueToCopy) {
   public static final Silence NONE = new Silence(List.of(), false);

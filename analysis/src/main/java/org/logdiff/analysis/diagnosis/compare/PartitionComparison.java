@@ -12,6 +12,7 @@ import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.check.core.ComparedIndexCheck;
+import org.logdiff.analysis.diagnosis.compare.coverage.UncheckedOutages;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.RepeatedKeys;
@@ -93,7 +94,7 @@ public final class PartitionComparison implements AutoCloseable {
     MissingBeginnings beginnings = new MissingBeginnings(evidence.context(), draft.notExamined());
     if (!beginnings.dependOnKeys() && !needsKeys(draft)) {
       scan.releaseNotes();
-      beginnings.addTo(draft);
+      addLogStarts(beginnings, draft);
       return draft;
     }
     if (!awaitsAnswer(draft)) {
@@ -110,10 +111,15 @@ public final class PartitionComparison implements AutoCloseable {
         new LostTransactions(evidence, scan.coordinator())
             .addedTo(draft.findings(), keys, request, walk));
     draft.setDifferingKeys(keys);
-    beginnings.addTo(draft);
+    addLogStarts(beginnings, draft);
     tryAnswers(draft);
     scan.releaseKeys();
     return draft;
+  }
+
+  private void addLogStarts(MissingBeginnings beginnings, PartitionDraft draft) throws IOException {
+    beginnings.addTo(draft);
+    draft.addNotes(UncheckedOutages.notes(evidence.context(), draft));
   }
 
   /** A broker finds records by its indexes, and also learns from them what was aborted. */

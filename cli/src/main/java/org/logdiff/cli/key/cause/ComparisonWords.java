@@ -25,6 +25,7 @@ import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.analysis.report.VerdictRule;
 import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyArgument;
@@ -63,12 +64,21 @@ public final class ComparisonWords {
         .filter(_ -> partition.isCompared() && partition.facts().verdict() == Verdict.UNDETERMINED);
   }
 
+  /** For a key that no replica has. Empty if the replicas are consistent. */
+  public static Optional<String> objectionTo(Assessment partition) {
+    return partition.facts().verdict() == Verdict.INCONSISTENT
+        ? Optional.of(
+            "The replicas of %s are inconsistent, although none has this key. Compare them with logdiff to see how"
+                .formatted(Shown.partition(partition.partition())))
+        : doubtAbout(partition);
+  }
+
   /** Empty unless the check of the only given replica has an error, or leaves something open. */
   public static Optional<String> doubtAbout(CheckedPartition checked) {
     return checked.findings().stream()
         // The comparison has this finding too, and knows whether it concerns the key.
         .filter(each -> each.kind() != FindingKind.MARKER_LOST_ON_ALL_REPLICAS)
-        .filter(each -> each.severity() == Severity.ERROR)
+        .filter(each -> each.severity() == Severity.ERROR || VerdictRule.leavesOpen(each))
         .map(FindingCertainty::summaryOf)
         .findFirst()
         .or(() ->

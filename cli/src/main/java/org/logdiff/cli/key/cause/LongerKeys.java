@@ -3,6 +3,8 @@ package org.logdiff.cli.key.cause;
 import java.util.Set;
 import java.util.TreeSet;
 import org.logdiff.analysis.evidence.words.Words;
+import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.row.Escaped;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.privacy.Shown;
@@ -15,7 +17,8 @@ public final class LongerKeys {
 
   private final Bytes text;
   private final Set<TopicPartition> partitions = new TreeSet<>();
-  private boolean isJsonString;
+  private boolean isJsonField;
+  private Bytes example;
 
   public LongerKeys(Bytes typed) {
     text = typed;
@@ -33,7 +36,12 @@ public final class LongerKeys {
       // Whoever asks for user-1 does not mean user-10.
       if (!Character.isLetterOrDigit(before) && !Character.isLetterOrDigit(after)) {
         partitions.add(partition);
-        isJsonString |= before == '"' && after == '"';
+        boolean isField =
+            (before == '"' && after == '"') || (before == ':' && (after == ',' || after == '}'));
+        if (example == null || (isField && !isJsonField)) {
+          example = key;
+        }
+        isJsonField |= isField;
       }
     }
   }
@@ -41,16 +49,17 @@ public final class LongerKeys {
   /**
    * A field of a JSON key was most likely meant, so the advice for a vanished key would mislead.
    */
-  public void addTo(Answer ofAbsentKey) {
+  public void addTo(Answer ofAbsentKey, KeyDisclosure keys) {
     if (partitions.isEmpty()) {
       return;
     }
     String where =
         "keys in "
             + Words.some(partitions.stream().map(Shown::partition).toList(), MOST_NAMED)
-            + " contain this text";
+            + " contain this text"
+            + (keys.showsAll() ? ", such as " + Escaped.of(example.toArray()) : "");
     String search = "To see those keys, put the text between slashes, as in logdiff key /TEXT/.";
-    if (isJsonString) {
+    if (isJsonField) {
       ofAbsentKey.replaceBy(
           ofAbsentKey.cause(), "No record has exactly this key, but some " + where + ".");
       ofAbsentKey.advise(search);

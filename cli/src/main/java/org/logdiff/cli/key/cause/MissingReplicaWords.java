@@ -39,9 +39,20 @@ public final class MissingReplicaWords {
         .ifPresent(each ->
             answer.detail(leaderOf(each) + ". This answer assumes that it has the same records."));
     return partitions.stream()
-        .filter(each -> !each.awayForLong().isEmpty() || each.onlyReplicaAfterOutage().isPresent())
+        .filter(MissingReplicaWords::hasUncheckedOutage)
         .findFirst()
         .map(MissingReplicaWords::outagesOf);
+  }
+
+  /** Whether the search cannot show what some replica has missed in a long outage. */
+  public static boolean mayAnyLackTombstones(KeyDiagnosis diagnosis) {
+    return diagnosis.topics().stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .anyMatch(MissingReplicaWords::hasUncheckedOutage);
+  }
+
+  private static boolean hasUncheckedOutage(TopicFacts.Searched searched) {
+    return !searched.awayForLong().isEmpty() || searched.onlyReplicaAfterOutage().isPresent();
   }
 
   private static String outagesOf(TopicFacts.Searched searched) {

@@ -21,12 +21,22 @@ public final class ReaderWords {
   private static final String KEEP_TOMBSTONES =
       "Set delete.retention.ms above the longest time for which a reader may be down.";
 
+  /** What is known of the replicas from which a reader would fill its store again. */
+  public enum Logs {
+    WHOLE_AND_EQUAL,
+    NOT_COMPARED,
+    /** They differ, or a part of them could not be examined. */
+    IN_DOUBT,
+    /** The only given replica has a fault, so it may have lost the key's value. */
+    NOT_WHOLE
+  }
+
   private ReaderWords() {}
 
   /**
    * @param isComplete whether all selected records were read and decoded
    */
-  public static Answer of(KeyDiagnosis diagnosis, int replicas, boolean isComplete) {
+  public static Answer of(KeyDiagnosis diagnosis, int replicas, boolean isComplete, Logs logs) {
     List<TopicFacts.Searched> withGaps = diagnosis.mayHaveLostTombstones();
     String none =
         "No record with this key in %s, so a consumer that starts now gets nothing for it%s"
@@ -42,13 +52,31 @@ public final class ReaderWords {
       return ofDeletedRecords(diagnosis, none);
     }
     Answer answer =
-        new Answer("tombstone-may-be-gone", Optional.empty())
-            .summary(
-                none
-                    + ", but a store or consumer still has the key if it stopped before the tombstone and came back after compaction.");
+        logs == Logs.NOT_WHOLE
+            ? new Answer("value-may-be-gone", Optional.empty())
+                .summary(
+                    none
+                        + ". The log is not whole, so a store that still has the key may have the last copy.")
+            : new Answer("tombstone-may-be-gone", Optional.empty())
+                .summary(
+                    none
+                        + ", but a store or consumer still has the key if it stopped before the tombstone and came back after compaction.");
     removedTombstones(diagnosis, withGaps, answer);
     limits(diagnosis.topics(), answer);
-    return advise(diagnosis, answer);
+    return switch (logs) {
+      case WHOLE_AND_EQUAL -> adviseReload(diagnosis, answer);
+      case NOT_COMPARED ->
+          adviseReload(
+              diagnosis,
+              answer.advise(
+                  "The replicas were not compared. Compare them with logdiff first, and change no store unless they are consistent."));
+      case IN_DOUBT, NOT_WHOLE ->
+          answer
+              .advise(
+                  "Keep the stores, and let no consumer read the topic again from the beginning yet: it could lose live keys, or get deleted ones back.")
+              .advise(
+                  "Compare all replicas with logdiff, and follow its plan. Then look at the key again.");
+    };
   }
 
   /** A store that is filled again from such a topic loses every key whose value has expired. */
@@ -140,7 +168,7 @@ public final class ReaderWords {
             : "logdiff cannot name a group that has caught up since, or a reader that commits no offsets, such as a Kafka Streams store.");
   }
 
-  private static Answer advise(KeyDiagnosis diagnosis, Answer answer) {
+  private static Answer adviseReload(KeyDiagnosis diagnosis, Answer answer) {
     List<Boolean> areChangelogs =
         diagnosis.topicsOf(diagnosis.mayHaveLostTombstones()).stream()
             .map(TopicFacts::isChangelog)

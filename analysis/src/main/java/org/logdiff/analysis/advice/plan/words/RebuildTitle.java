@@ -53,6 +53,11 @@ record RebuildTitle(Subject subject) {
         : "Rebuild " + partitions + " on " + brokers;
   }
 
+  /** For a step that only prepares such a rebuild. */
+  static String afterAnswer(String title) {
+    return "If the answer proves the leader wrong, " + PlanWords.asClause(title);
+  }
+
   /** How many replicas wait for the answer to prove them wrong; 0 if all of them do. */
   private int someUnproven() {
     int unproven = subject.targets(Provision.RESTS_ON_OWNERS_ANSWER).size();

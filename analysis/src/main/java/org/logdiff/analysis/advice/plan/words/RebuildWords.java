@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.logdiff.analysis.advice.plan.Phase;
 import org.logdiff.analysis.advice.plan.Precondition;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.RebuildBatches;
@@ -123,10 +124,18 @@ record RebuildWords(Subject subject) {
                   ? ", and keep " + next.get(0).name() + " as the leader"
                   : ", and keep the leaders");
     }
+    boolean followsAnswer = subject.action().phase() == Phase.REBUILD;
+    if (followsAnswer) {
+      title = RebuildTitle.afterAnswer(title);
+      shortTitle = RebuildTitle.afterAnswer(shortTitle);
+    }
     AdviceBuilder advice =
         new AdviceBuilder(title)
             .inShort(shortTitle)
             .say(present())
+            .sayIf(
+                followsAnswer,
+                "The new leader has other keys, and no file shows why. Move the leadership only if the check of the answer has confirmed that replica.")
             .sayIf(
                 subject.targets().stream()
                     .map(Target::assessment)
@@ -227,7 +236,7 @@ record RebuildWords(Subject subject) {
         .ifFails(
             "If the repair takes a second plan, execute the earlier assignment yourself at the end, and elect the preferred leaders.")
         .risk(
-            !subject.has(FOLLOWS_LIKELIEST_CAUSE)
+            followsAnswer || !subject.has(FOLLOWS_LIKELIEST_CAUSE)
                 ? null
                 : "This follows the most likely cause. It loses no record, and can be undone.");
   }

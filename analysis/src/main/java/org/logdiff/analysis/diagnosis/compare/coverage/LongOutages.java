@@ -1,6 +1,7 @@
 package org.logdiff.analysis.diagnosis.compare.coverage;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
@@ -8,6 +9,7 @@ import org.logdiff.analysis.evidence.replica.Copying;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.walk.BatchLocator;
+import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.format.TopicPartition;
 
@@ -21,9 +23,7 @@ public final class LongOutages {
   /** The assigned brokers that were not given, and were out of the ISR for long enough. */
   public static List<Integer> ofOthers(
       TopicPartition partition, ClusterWord cluster, List<Replica> given) {
-    if (cluster.policy() == ClusterWord.Policy.NEVER_COMPACTED
-        || given.stream().anyMatch(replica -> replica.nodeId().isEmpty())
-        || given.stream().allMatch(replica -> wasNeverCleaned(replica, cluster))) {
+    if (isOutOfQuestion(cluster, given)) {
       return List.of();
     }
     Placement placement = cluster.placement(partition);
@@ -53,6 +53,40 @@ public final class LongOutages {
                     placement,
                     List.of(replica)))
             .isPresent();
+  }
+
+  /**
+   * Whether some replicas have come back from a long time in which none of them was in the ISR,
+   * while another broker led. A replica that was copied anew since has only what its leader had.
+   */
+  static boolean wereAllAway(
+      TopicPartition partition, ClusterWord cluster, List<Replica> replicas) {
+    if (isOutOfQuestion(cluster, replicas)) {
+      return false;
+    }
+    List<Integer> nodes = replicas.stream().map(each -> each.nodeId().orElseThrow()).toList();
+    List<ClusterWord.Absence> shared = new ArrayList<>();
+    PartitionEvent first = null;
+    for (PartitionEvent event : cluster.leadership().past()) {
+      if (!event.replicas().containsAll(nodes)) {
+        shared.clear();
+        first = null;
+      } else if (event.leader() >= 0 && nodes.stream().allMatch(event::isOutOfSync)) {
+        first = first == null ? event : first;
+      } else if (first != null) {
+        shared.add(
+            new ClusterWord.Absence(
+                "", first.timestampMs(), false, event.timestampMs(), List.of(), false));
+        first = null;
+      }
+    }
+    return hasLongOne(shared, cluster, cluster.placement(partition), replicas);
+  }
+
+  private static boolean isOutOfQuestion(ClusterWord cluster, List<Replica> given) {
+    return cluster.policy() == ClusterWord.Policy.NEVER_COMPACTED
+        || given.stream().anyMatch(replica -> replica.nodeId().isEmpty())
+        || given.stream().allMatch(replica -> wasNeverCleaned(replica, cluster));
   }
 
   /** A clause about some of those brokers. */

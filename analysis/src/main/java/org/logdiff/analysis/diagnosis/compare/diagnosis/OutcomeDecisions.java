@@ -59,6 +59,8 @@ public final class OutcomeDecisions {
   public enum Basis {
     KEYS,
     COORDINATOR,
+    /** Only a replica's own marker. Others have removed its records, whose keys have later ones. */
+    WRITTEN_AGAIN,
     /** Only a replica's own marker, or nothing. */
     OWN_LOG
   }
@@ -98,7 +100,7 @@ public final class OutcomeDecisions {
 
     /** Whether anything but the replica's own marker speaks for the outcome. */
     public boolean isSettled() {
-      return basis != Basis.OWN_LOG;
+      return basis == Basis.KEYS || basis == Basis.COORDINATOR;
     }
 
     /**

@@ -24,6 +24,7 @@ import org.logdiff.analysis.evidence.replica.Replica;
  */
 public final class RangeLosses {
   private final ValueHistory history;
+  private final LackedRuns runs;
   private final List<EmptyRanges> ranges;
 
   /** By replica: the highest offset of a value that it has and another replica lacks; or -1. */
@@ -44,7 +45,7 @@ public final class RangeLosses {
   public RangeLosses(PartitionEvidence evidence) {
     history = new ValueHistory(evidence.context(), evidence.outages());
     List<Replica> replicas = evidence.context().replicas();
-    LackedRuns runs = evidence.details().orElseThrow().runs();
+    runs = evidence.details().orElseThrow().runs();
     ranges =
         IntStream.range(0, replicas.size())
             .mapToObj(r -> new EmptyRanges(replicas.get(r), offset -> runs.includes(r, offset)))
@@ -101,14 +102,19 @@ public final class RangeLosses {
     int loser = lost.keySet().iterator().next();
     Range range = lost.get(loser);
     boolean hadOutages = history.hadOutagesAfter(range.last());
-    if (history.witnesses(lacking(range, difference), range.last()) > 1
+    long offset = difference.offset();
+    boolean isLongRun =
+        lost.keySet().stream()
+            .allMatch(r -> runs.includes(r, offset) && runs.isInLongRun(r, offset));
+    if ((!isLongRun && history.witnesses(lacking(range, difference), range.last()) > 1)
         || lost.keySet().stream().anyMatch(r -> lacksRestart(r, lost))) {
       return Optional.empty();
     }
     // One lost file can be the only fault, while missed tombstones need an outage on each side.
     boolean explainsExtraValues =
         lastExtraValues[loser] >= 0 && lastExtraValues[loser] < range.goesOnAt();
-    boolean isLikely = (!hadOutages || explainsExtraValues) && ranges.get(loser).standsOut(range);
+    boolean isLikely =
+        isLongRun || ((!hadOutages || explainsExtraValues) && ranges.get(loser).standsOut(range));
     boolean isPossible =
         !hadOutages
             || range.keys() > 1

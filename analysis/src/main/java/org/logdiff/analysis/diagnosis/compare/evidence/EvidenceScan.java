@@ -477,6 +477,23 @@ public final class EvidenceScan implements AutoCloseable {
     return VanishedTransactions.find(replicas, survey.byProducer, word::ask);
   }
 
+  /** Whether each replica with a record is proven to lack the marker of its transaction. */
+  private boolean isHeldWithoutMarker(KeyRecord record) {
+    return record.isTransactional()
+        && transactions
+            .ledger()
+            .partOf(record.producerId(), record.offset())
+            .filter(part ->
+                IntStream.range(0, replicas.size())
+                    .filter(record::isOn)
+                    .allMatch(r ->
+                        transactions
+                            .loss(part, r)
+                            .filter(PartitionTransactions::isProven)
+                            .isPresent()))
+            .isPresent();
+  }
+
   /** Returns the outages by whose bounds the keys were grouped. */
   private Outages groupKeys(PartitionContext context, RecordGaps gaps) throws IOException {
     Outages outages = new Outages(context, ledger, gaps, survey);
@@ -488,7 +505,7 @@ public final class EvidenceScan implements AutoCloseable {
           request.listing().options().fewTransactions(),
           new KeyProgress(request, "sorting the transactions", suspects.size()));
     }
-    runs = new LackedRuns(context, histories);
+    runs = new LackedRuns(context, histories, this::isHeldWithoutMarker, request.memory());
     groups =
         new KeyGroups(
             histories,

@@ -3,8 +3,6 @@ package org.logdiff.analysis.diagnosis.compare.evidence;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.compare.logged.LoggedAbsences;
@@ -270,28 +268,6 @@ public record PartitionContext(
         .filter(r -> (mask & 1 << r) != 0)
         .mapToObj(this::name)
         .toList();
-  }
-
-  /**
-   * Whether the metadata has a replica, of today or a former one, out of the ISR for as long as
-   * tombstones are kept.
-   */
-  public boolean wasAnyAwayForLong(int but) {
-    DeleteRetention retention = cluster.deleteRetention();
-    Set<Integer> behind =
-        IntStream.range(0, replicas.size())
-            .filter(this::isBehind)
-            .boxed()
-            .flatMap(r -> replicas.get(r).nodeId().stream())
-            .collect(Collectors.toSet());
-    return cluster.leadership().events().stream()
-        .flatMap(event -> event.replicas().stream())
-        .distinct()
-        .filter(node -> !replicas.get(but).nodeId().equals(Optional.of(node)))
-        .anyMatch(node ->
-            cluster.absences(node).stream()
-                .anyMatch(absence ->
-                    absence.isOver() ? retention.mayBeLong(absence) : behind.contains(node)));
   }
 
   /**

@@ -43,15 +43,9 @@ public final class UnsupersededRecords {
    * @param holder serves the record
    * @param witness lacks it
    * @param keepsOlderValue whether the witness has a value that the record would have superseded
-   * @param isDeletedSince whether the key's latest record is a tombstone
    */
   public record Removal(
-      long offset,
-      int holder,
-      int witness,
-      boolean isTombstone,
-      boolean keepsOlderValue,
-      boolean isDeletedSince) {}
+      long offset, int holder, int witness, boolean isTombstone, boolean keepsOlderValue) {}
 
   UnsupersededRecords(PartitionContext context, PartitionTransactions transactions)
       throws IOException {
@@ -97,8 +91,7 @@ public final class UnsupersededRecords {
                   holder,
                   witness,
                   KeyState.isTombstone(served),
-                  KeyState.isValue(left),
-                  KeyState.isTombstone(states[holder])));
+                  KeyState.isValue(left)));
         }
       }
     }

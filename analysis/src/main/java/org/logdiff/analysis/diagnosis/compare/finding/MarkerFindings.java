@@ -128,6 +128,9 @@ public final class MarkerFindings {
         notes.add(looksHalfCleaned(loss));
       }
     }
+    decisions.all().stream()
+        .filter(each -> each.basis() == OutcomeDecisions.Basis.WRITTEN_AGAIN)
+        .forEach(each -> notes.add(isWrittenAgain(each.part())));
     for (LostEnds.LostEnd end : ends) {
       progress.advance(1);
       Finding finding =
@@ -139,6 +142,18 @@ public final class MarkerFindings {
               skipped.addedTo(finding, end.part(), end.replica()), end.part(), end.replica()));
     }
     return findings.toList();
+  }
+
+  private NotExamined isWrittenAgain(TransactionPart part) {
+    return new NotExamined(
+        context.name(Integer.numberOfTrailingZeros(part.holders())),
+        "whether producer "
+            + part.producerId()
+            + "'s data at offset "
+            + part.firstOffset()
+            + " was aborted or deleted",
+        "another replica has removed that data. Its keys have been written again, so all replicas end with the same values",
+        false);
   }
 
   /**

@@ -38,7 +38,6 @@ import org.logdiff.analysis.evidence.replica.ReplicaSummaries;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
 import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
@@ -117,7 +116,6 @@ public final class PartitionFindings {
     new InheritedOpenFindings(evidence, notes)
         .noteUnexplained(open, findings.stream().anyMatch(each -> KindMeaning.of(each).isLack()));
 
-    noteLostWitnesses(findings);
     noteKeptData();
 
     List<Finding> lostOnAll = onAll.lostMarkers(notes, loss -> !mayHaveDoneHarm(loss, findings));
@@ -285,43 +283,6 @@ public final class PartitionFindings {
             findings,
             new InheritedOpenFindings(evidence, notes).of(open, request.listing().spool()),
             logFindings.lossesWithoutCleaner(lackingWithoutCleaner())));
-  }
-
-  /**
-   * A replica with damage cannot show what the others have missed there. That matters if one was
-   * away for long, and none is known to have received everything.
-   */
-  private void noteLostWitnesses(List<Finding> findings) {
-    for (int damaged = 0; damaged < replicas.size(); damaged++) {
-      String name = context.name(damaged);
-      if (ranges.get(damaged).unknown().isEmpty()
-          || context.cluster().policy() != ClusterWord.Policy.COMPACTED
-          || findings.stream()
-              .noneMatch(finding ->
-                  finding.kind() == FindingKind.DAMAGED_BATCH
-                      && !finding.mayBeOfIncompleteCopy()
-                      && name.equals(finding.replica()))) {
-        continue;
-      }
-      long from = ranges.get(damaged).unknown().get(0).first();
-      List<Integer> others =
-          IntStream.range(0, replicas.size())
-              .filter(r -> !context.name(r).equals(name))
-              .boxed()
-              .toList();
-      if (others.stream().noneMatch(r -> context.receivedAllSince(r, from))
-          && context.wasAnyAwayForLong(damaged)) {
-        others.forEach(r ->
-            notes.add(
-                new NotExamined(
-                    context.name(r),
-                    "whether it has missed a deletion from offset " + from + " on",
-                    "a replica was out of the ISR for longer than delete.retention.ms, and "
-                        + name
-                        + ", which could show it, is damaged there",
-                    true)));
-      }
-    }
   }
 
   /** Once for each replica that may have kept aborted records, or removed committed ones. */

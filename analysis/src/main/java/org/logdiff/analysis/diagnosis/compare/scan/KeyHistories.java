@@ -2,6 +2,7 @@ package org.logdiff.analysis.diagnosis.compare.scan;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
@@ -158,6 +159,12 @@ public final class KeyHistories implements AutoCloseable {
       all[i] = read(row);
     }
     return Arrays.asList(all);
+  }
+
+  public Optional<KeyRecord> lastOf(int key) {
+    return byKey.getInt(key, COUNT) == 0
+        ? Optional.empty()
+        : Optional.of(read(byKey.getInt(key, LATEST_ROW)));
   }
 
   public long lastOffsetOf(int key) {

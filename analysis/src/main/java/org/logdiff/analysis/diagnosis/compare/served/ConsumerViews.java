@@ -67,7 +67,7 @@ final class ConsumerViews implements RecordViews {
     replicas = consumers.replicas;
     transactions = consumers.transactions;
     starts = consumers.starts;
-    dueFrom = starts;
+    dueFrom = consumers.dueFrom;
     ends = consumers.ends;
     lagsFrom = new long[2 * replicas];
     Arrays.setAll(lagsFrom, view -> consumers.lagsFrom[replicas + view % replicas]);
@@ -275,7 +275,7 @@ final class ConsumerViews implements RecordViews {
       long own = states[first + r];
       if (own != last
           && (isValue(own) || isValue(last))
-          && (countsLag || (starts[r] <= offset(last) && isDue(replicas + r, offset(last))))) {
+          && (countsLag || isDue(replicas + r, offset(last)))) {
         return true;
       }
     }

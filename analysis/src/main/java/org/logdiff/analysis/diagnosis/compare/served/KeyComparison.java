@@ -33,10 +33,10 @@ import org.logdiff.format.batch.RecordCursor;
  * offsets, the broker is taken to have received the markers that others have there. A key is
  * listed, without a finding, even if a record behind a running transaction will end the difference.
  *
- * <p>A key does not differ if the later of its two records is below the other replica's log start,
- * or in a tail that was never committed. Nor does it if the other replica will still fetch that
- * record, unless that replica's LSO is stuck or its log has diverged. Markers that it can still
- * fetch count as fetched.
+ * <p>A key does not differ if the later of its two records is below a log start that retention
+ * explains, or in a tail that was never committed. Nor does it if the other replica will still
+ * fetch that record, unless that replica's LSO is stuck or its log has diverged. Markers that it
+ * can still fetch count as fetched.
  */
 final class KeyComparison {
   /** The lowest offset at which a replica serves the key's latest value. */

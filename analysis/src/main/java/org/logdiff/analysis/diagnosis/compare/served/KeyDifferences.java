@@ -51,7 +51,7 @@ public final class KeyDifferences {
     try (KeyIndex index = new KeyIndex(PagePool.unlimited(), atRisk.size())) {
       atRisk.forEach(key -> index.add(KeyHash.of(key)));
       Predicate<KeyHash> countsLag = key -> !atRisk.isEmpty() && index.numberOf(key) >= 0;
-      SilenceRule rule = new SilenceRule(evidence);
+      SilenceRule rule = new SilenceRule(evidence, dueFromOffsets);
       Rows served = new KeyComparison(request, walk, scan, views, countsLag, rule).run();
 
       Set<Integer> stuck = views.stuck();

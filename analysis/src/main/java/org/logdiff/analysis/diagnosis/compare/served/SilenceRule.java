@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.Disputes.Last;
 import org.logdiff.analysis.diagnosis.assess.Silence;
 import org.logdiff.analysis.diagnosis.compare.evidence.CopiedRanges;
+import org.logdiff.analysis.diagnosis.compare.evidence.LackedRuns;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.diagnosis.transaction.EventTable;
@@ -21,7 +22,8 @@ import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
  * <ol>
  *   <li>A given file shows the reason: a tombstone, a newer value, a marker, the coordinator's
  *       decision, or damage.
- *   <li>The change removes a value that two replicas lack, and neither is shown to be a copy.
+ *   <li>The change removes a value that two replicas lack. A copy does not count, and those that
+ *       lack the value in a long run count as one.
  * </ol>
  *
  * <p>No list of causes is complete, so this class reads only the records, and no finding.
@@ -32,7 +34,14 @@ final class SilenceRule {
   private final PartitionTransactions transactions;
   private final CopiedRanges copied;
 
-  SilenceRule(PartitionEvidence evidence) {
+  private final Optional<LackedRuns> runs;
+
+  /** By replica: its log start, or a lower offset if nothing explains that start. */
+  private final long[] dueFromOffsets;
+
+  SilenceRule(PartitionEvidence evidence, long[] dueFromOffsets) {
+    this.dueFromOffsets = dueFromOffsets;
+    runs = evidence.details().map(PartitionEvidence.Details::runs);
     ranges = evidence.context().ranges();
     batches = evidence.survey().events;
     transactions = evidence.transactions();
@@ -165,7 +174,7 @@ final class SilenceRule {
      */
     private boolean mayRemove(Last record, int source, int target) {
       return !ranges.get(target).covers(record.offset())
-          || record.offset() < ranges.get(source).start()
+          || record.offset() < dueFromOffsets[source]
           || ((record.isValue() || (lacksMarker(target, record) && !isCommitted(target, record)))
               && isLackedByTwo(record, target))
           || isAborted(target, record)
@@ -184,18 +193,26 @@ final class SilenceRule {
 
     private boolean isLackedByTwo(Last record, int holder) {
       int lacking = 0;
-      int copies = 0;
+      int independent = 0;
+      int inLongRun = 0;
       for (int r = 0; r < committed.size(); r++) {
         if (r != holder
             && isReadable(r, record.offset())
             && lacks(committed.get(r), record)
             && lacks(open.get(r), record)) {
           lacking++;
-          copies += copied.contains(r, record.offset(), holder) ? 1 : 0;
+          if (copied.contains(r, record.offset(), holder)) {
+            continue;
+          }
+          if (runs.isPresent() && runs.get().isInLongRun(r, record.offset())) {
+            inLongRun = 1;
+          } else {
+            independent++;
+          }
         }
       }
-      isDueToCopy |= lacking >= 2 && lacking - copies < 2;
-      return lacking - copies >= 2;
+      isDueToCopy |= lacking >= 2 && independent + inLongRun < 2;
+      return independent + inLongRun >= 2;
     }
   }
 

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import org.logdiff.analysis.evidence.replica.Replica;
+import org.logdiff.analysis.evidence.replica.Segment;
+import org.logdiff.format.DamageKind;
 import org.logdiff.format.batch.RecordCursor;
 import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
@@ -33,6 +35,9 @@ public final class Alignment {
   /** From where on damage hides what a replica holds, up to its current batch; or NONE. */
   private final long[] unknownFrom;
 
+  /** Per replica: where those offsets end, at its next batch at the latest. */
+  private final long[] unknownEnd;
+
   /** Offset of the record each replica stands on within a region; MAX_VALUE without one. */
   private final long[] recordOffset;
 
@@ -54,6 +59,7 @@ public final class Alignment {
     baseOffset = new long[n];
     lastOffset = new long[n];
     unknownFrom = new long[n];
+    unknownEnd = new long[n];
     recordOffset = new long[n];
     undecodableFrom = new long[n];
   }
@@ -162,7 +168,7 @@ public final class Alignment {
   }
 
   private boolean isUnknown(int r, long offset) {
-    return (unknownFrom[r] != NONE && unknownFrom[r] <= offset && offset < baseOffset[r])
+    return (unknownFrom[r] != NONE && unknownFrom[r] <= offset && offset < unknownEnd[r])
         || (undecodableFrom[r] != NONE && undecodableFrom[r] <= offset && offset <= lastOffset[r]);
   }
 
@@ -177,6 +183,7 @@ public final class Alignment {
         baseOffset[r] = Long.MAX_VALUE;
         lastOffset[r] = Long.MAX_VALUE;
         if (unknownFrom[r] != NONE) {
+          unknownEnd[r] = Long.MAX_VALUE;
           listener.unknown(r, unknownFrom[r], Long.MAX_VALUE);
         }
         return;
@@ -185,15 +192,34 @@ public final class Alignment {
         baseOffset[r] = cursor.span().baseOffset();
         lastOffset[r] = cursor.span().lastOffset();
         if (unknownFrom[r] != NONE) {
-          listener.unknown(r, unknownFrom[r], baseOffset[r] - 1);
+          unknownEnd[r] = Math.min(unknownEnd[r], baseOffset[r]);
+          listener.unknown(r, unknownFrom[r], unknownEnd[r] - 1);
         }
         return;
       }
       listener.span(cursor);
-      if (kind != SpanKind.PREALLOCATED && unknownFrom[r] == NONE) {
-        unknownFrom[r] = expected;
+      if (kind != SpanKind.PREALLOCATED) {
+        hide(r, expected);
       }
     }
+  }
+
+  /** A span hides only offsets of its own segment, unless it is out of order. */
+  private void hide(int r, long expectedOffset) {
+    ReplicaCursor cursor = cursors[r];
+    List<Segment> segments = cursor.replica().segments();
+    boolean isAstray =
+        cursor.span().kind() == SpanKind.DAMAGED
+            && cursor.span().damage().kind() == DamageKind.ORDER;
+    int next = cursor.segmentNumber() + 1;
+    long endOffset =
+        isAstray || next == segments.size() ? Long.MAX_VALUE : segments.get(next).baseOffset();
+    if (unknownFrom[r] == NONE) {
+      unknownFrom[r] =
+          isAstray ? expectedOffset : Math.max(expectedOffset, cursor.segment().baseOffset());
+      unknownEnd[r] = endOffset;
+    }
+    unknownEnd[r] = Math.max(unknownEnd[r], endOffset);
   }
 
   private boolean isEqualEverywhere(int mask) {

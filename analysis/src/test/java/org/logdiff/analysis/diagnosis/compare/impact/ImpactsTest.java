@@ -116,6 +116,7 @@ class ImpactsTest {
   void aDeletedGroupIsToldOnce() throws IOException {
     deleted(3, "job");
     deleted(5, "job");
+    group(On.BOTH, 1, "between", new OffsetCommitValue());
     group(On.LATE, 1, "job", new OffsetCommitValue().setOffset(42));
     offset++;
     group(On.BOTH, 1, "other", new OffsetCommitValue());

@@ -38,8 +38,10 @@ import org.logdiff.analysis.report.LifeEvent;
  * ({@link RangeLosses}). A value that no tombstone can have followed is lost wherever it lies.
  *
  * <p><b>Ruled out</b> if a file has the tombstone, or if two losers have received the value
- * independently. A range within a segment is also ruled out if its broker has not restarted since
- * the value was written, because a cleaner cannot merge a file that was cut under the broker.
+ * independently and it is in no long run ({@link LackedRuns}): one script or one snapshot can cost
+ * two brokers the same segment. A range within a segment is also ruled out if its broker has not
+ * restarted since the value was written, because a cleaner cannot merge a file that was cut under
+ * the broker.
  *
  * <pre>
  * history: replicas 2 | a=1 | roll | k=1 | roll | cut 2 | b=1 b=2

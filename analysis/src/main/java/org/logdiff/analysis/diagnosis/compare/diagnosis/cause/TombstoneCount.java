@@ -52,6 +52,8 @@ import org.logdiff.analysis.evidence.replica.walk.OffsetRanges;
  * finding: disputed-value, with too few gaps
  *   cause: unexplained-loss on kafka1 (tail-cut-off)
  *   cause: unexplained-loss on kafka3 (tail-cut-off)
+ *   cause: unexplained-loss on kafka1 (lost-segment)
+ *   cause: unexplained-loss on kafka3 (lost-segment)
  *   cause: lost-tombstone on kafka2 (away)
  * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
  * </pre>

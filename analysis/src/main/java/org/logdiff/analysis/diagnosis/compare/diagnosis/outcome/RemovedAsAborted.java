@@ -2,6 +2,7 @@ package org.logdiff.analysis.diagnosis.compare.diagnosis.outcome;
 
 import java.util.Comparator;
 import java.util.Optional;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.OutcomeDecisions.Basis;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.OutcomeDecisions.Decision;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.OutcomeEvidence;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.OutcomeInquiry;
@@ -24,6 +25,9 @@ import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
  * <p><b>Ruled out</b> if the latest records of some key differ, because the causes of that key then
  * decide. Also if the replica cannot have missed the marker, if the coordinator's log has a COMMIT,
  * or if the other replica may have the work of a pass that no checkpoint shows.
+ *
+ * <p>The ABORT takes an older value on the other replica, or the coordinator's word. A missed
+ * tombstone leaves the same files once its key is written again, as a repair does.
  *
  * <pre>
  * history: p1: protocol 1 | k=1 | p1: begin k=2 | kill 2 | p1: abort | p1: begin a=1 commit
@@ -56,7 +60,10 @@ record RemovedAsAborted(OutcomeEvidence evidence) implements OutcomeRule {
     return evidence.details().unsuperseded().of(part).stream()
         .filter(removal -> speaksForAbort(part, removal))
         .max(Comparator.comparing(Removal::keepsOlderValue))
-        .map(removal -> inquiry.abortedBy(removal.keepsOlderValue()));
+        .map(removal ->
+            removal.keepsOlderValue() || part.decision().isPresent()
+                ? inquiry.abortedBy(removal.keepsOlderValue())
+                : inquiry.decided(true, Basis.WRITTEN_AGAIN));
   }
 
   private boolean speaksForAbort(TransactionPart part, Removal removal) {
@@ -75,15 +82,7 @@ record RemovedAsAborted(OutcomeEvidence evidence) implements OutcomeRule {
         since.presence(removal.witness()) == Presence.IN_SYNC
             || context.knowsSources()
             || (context.cluster().assignedNodes().isEmpty() && removal.keepsOlderValue());
-    // A repair answers a missed tombstone with a new one, and leaves these files until the next
-    // pass.
-    boolean mayBeRepaired =
-        removal.isDeletedSince()
-            && !removal.keepsOlderValue()
-            && part.decision().isEmpty()
-            && !evidence.wasOpenAtAStop(part);
     return isLikelier
-        && !mayBeRepaired
         && areCleanersKnown
         && (removal.keepsOlderValue() || isHolderAway || !mayBeInPass(context));
   }

@@ -25,13 +25,13 @@ import org.logdiff.analysis.evidence.replica.key.KeyCase;
  * values are gone from the others; or if a COMMIT makes another replica wrong.
  *
  * <pre>
- * history: t=1 | p1: protocol 1 | p1: begin j=1 k=1 | kill 2 | j=- k=- t=- | p1: a=1 commit
+ * history: t=1 u=1 | p1: protocol 1 | p1: begin j=1 k=1 | kill 2 | j=- k=- t=- | p1: a=1 commit
  * history: clean | back 2
  *
- * offset   0      1      2      3      4      5      6      7
- * kafka1   .      .      .      .      .      .      a=1    COMMIT
- * kafka2   t=1    j=1    k=1    .      .      .      a=1    COMMIT
- * kafka3   .      .      .      .      .      .      a=1    COMMIT
+ * offset   0      1      2      3      4      5      6      7      8
+ * kafka1   .      u=1    .      .      .      .      .      a=1    COMMIT
+ * kafka2   t=1    u=1    j=1    k=1    .      .      .      a=1    COMMIT
+ * kafka3   .      u=1    .      .      .      .      .      a=1    COMMIT
  *
  * finding: lost-tombstone on kafka2
  *   cause: lost-tombstone (away)
