@@ -108,12 +108,12 @@ class RealLivesTest {
   @ParameterizedTest
   @Tag(Effort.SLOW)
   @CsvSource({
-    "METADATA, 15",
-    "NO_METADATA, 49",
-    "STATEMENTS, 25",
-    "LITERAL_ANSWERS, 24",
-    "BROKER_LOGS, 11",
-    "LOGS_WITH_HOLES, 32"
+    "METADATA, 16",
+    "NO_METADATA, 52",
+    "STATEMENTS, 28",
+    "LITERAL_ANSWERS, 27",
+    "BROKER_LOGS, 12",
+    "LOGS_WITH_HOLES, 35"
   })
   void deadEndsDoNotBecomeMore(Knowledge knowledge, int ceiling) {
     Tally tally = tallies.get(knowledge);

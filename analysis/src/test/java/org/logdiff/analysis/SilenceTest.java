@@ -146,4 +146,26 @@ class SilenceTest {
             .findFirst()
             .orElseThrow();
   }
+
+  @Test
+  void aBeginningThatOnlyOneReplicaHasIsAskedAbout() {
+    String history = "brokers 4 | a=1 b=1 | roll | c=1 | roll | d=1 | loses 1 0";
+    assertFalse(types(assess(history)).contains(ClusterAction.DECIDE_KEYS));
+    assertTrue(types(assess(history + " | loses 2 0")).contains(ClusterAction.DECIDE_KEYS));
+  }
+
+  /** Both followers have missed an ABORT, and their cleaners have removed the committed value. */
+  @Test
+  void aLeaderThatTheAnswerMayClearKeepsLeadingUntilThen() {
+    List<ActionType> types =
+        types(
+            assess(
+                "brokers 4 | p1: protocol 1 | k=1 | p1: begin k=- | kill 2 | kill 3 | p1: abort | p1: begin a=1 commit | f=1 | clean | back 2 | back 3 | f=2 | clean | f=3 | clean"));
+    assertTrue(types.contains(ClusterAction.DECIDE_KEYS), types::toString);
+    assertFalse(
+        types
+            .subList(0, types.indexOf(ClusterAction.DECIDE_KEYS))
+            .contains(ClusterAction.MOVE_LEADERSHIP),
+        types::toString);
+  }
 }

@@ -212,10 +212,12 @@ class LastingFindingsTest {
   @Test
   void aSampleOfManyKeysProvesARebuildAndShowsASpread() throws IOException {
     for (int number : List.of(0, 1)) {
+      long from = cluster.orders.partitions().get(number).endOffset();
       for (int key = 0; key < 600; key++) {
         cluster.orders.partitions().get(number).append("key-" + key, "v", 2);
         cluster.orders.partitions().get(number).skipOffset();
       }
+      cluster.orders.partitions().get(number).leaveEmptyBatches(2, from, Long.MAX_VALUE, 1, 3);
       cluster.orders.partitions().get(number).append("last", "v");
     }
     cluster.idleFor(Duration.ofDays(2));

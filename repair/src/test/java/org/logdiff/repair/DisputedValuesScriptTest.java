@@ -69,6 +69,7 @@ class DisputedValuesScriptTest {
     log.elect(2);
     log.append("everywhere", "kept");
     new TreeMap<>(VALUES).forEach((key, value) -> log.append(key, value, 2));
+    log.leaveEmptyBatches(2, 1, 1 + VALUES.size(), 1, 3);
     VALUES.forEach((key, value) -> log.skipOffset());
     log.append("later", "kept");
     cluster.mirror("foo", log);
@@ -114,15 +115,15 @@ class DisputedValuesScriptTest {
     for (String typed : List.of("", "yes\nnone\n")) {
       execute(typed).ends(1, QUESTION, "without the answer", "Compaction is still paused");
     }
-    assertEquals(1, foo.leader);
-    execute("some\n").ends(1, "has hidden live keys", "until each key is decided");
+    assertEquals(2, foo.leader);
+    execute("some\n").ends(1, "until each key is decided").never("has hidden live keys");
     assertEquals(2, foo.leader);
     execute("").ends(1, QUESTION).never("Move the leadership");
     assertEquals(2, foo.leader);
     assertEquals(List.of(), cluster.leaders.sent);
     assertFalse(cluster.changes.contains(REBUILD));
     assertEquals(VALUES, saved());
-    assertEquals(2, calls("logdiff collect --whole")); // to save the keys, and to move the leader
+    assertEquals(1, calls("logdiff collect --whole")); // to save the keys
   }
 
   @Test

@@ -41,6 +41,7 @@ class LookTest {
     host = incident.tools;
     IntStream.range(100, 100 + LIVE_KEYS).forEach(key -> incident.produce("" + key, "value"));
     IntStream.range(0, DELETED_KEYS).forEach(key -> incident.append("" + key, "deleted", 2));
+    incident.log.leaveEmptyBatches(2, LIVE_KEYS, LIVE_KEYS + DELETED_KEYS, 1, 3);
     IntStream.range(0, DELETED_KEYS).forEach(_ -> incident.log.skipOffset());
     incident.produce("999", "value");
     foo = incident.cluster.topic("foo");

@@ -101,6 +101,7 @@ class MistakesTest {
       try (MockIncident drawn = new MockIncident(directory)) {
         incident = drawn;
         IntStream.range(100, 120).forEach(key -> drawn.append("" + key, "saved", 2));
+        drawn.log.leaveEmptyBatches(2, 0, 20, 1, 3);
         IntStream.range(100, 120).forEach(key -> drawn.log.skipOffset());
         IntStream.range(120, 180)
             .forEach(key -> drawn.produce("" + key, key < 130 ? null : "value"));

@@ -49,6 +49,7 @@ final class MockIncident implements AutoCloseable {
     int liveDisputed = 1 + random.nextInt(3);
     disputed.addAll(keys.subList(0, 6 + random.nextInt(20)));
     disputed.forEach(key -> append(key, "saved", 2));
+    log.leaveEmptyBatches(2, 0, disputed.size(), 1, 3);
     disputed.forEach(key -> log.skipOffset());
     live.addAll(disputed.subList(0, liveDisputed));
     deleted.addAll(disputed.subList(liveDisputed, disputed.size()));

@@ -42,6 +42,7 @@ class RepairChapterTest {
     tools.environment.put("BACKUP_DIR", tools.file("").toString());
     List<String> deleted = List.of("anna", "ben", "cleo", "dan", "eve");
     deleted.forEach(key -> incident.append(key, "trial", 2));
+    incident.log.leaveEmptyBatches(2, 0, deleted.size(), 1, 3);
     deleted.forEach(key -> incident.log.skipOffset());
     List.of("finn", "gus", "hana", "ivo", "jo", "kim")
         .forEach(key -> incident.produce(key, "paid"));
@@ -63,7 +64,7 @@ class RepairChapterTest {
             .out();
     assertShown("screen", screen.lines().takeWhile(line -> !line.contains("Keys: -k")));
 
-    tools.run("plan.sh", "", "--execute", SERVER).ends(1, "Step 3: ").never("Step 4");
+    tools.run("plan.sh", "", "--execute", SERVER).ends(1, "Step 2: ").never("Step 3");
     List<String> rows = lines(written(".table-")).map(this::filled).toList();
     assertShown("table", rows.stream().limit(4).map(RepairChapterTest::firstColumns));
 

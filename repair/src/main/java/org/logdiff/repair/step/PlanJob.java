@@ -75,6 +75,8 @@ final class PlanJob implements Job {
   /** The steps that this run has only shown. */
   private final List<Step> shown = new ArrayList<>();
 
+  private boolean areKeysFinished;
+
   PlanJob(Run run) {
     this.run = run;
     vanished = new VanishedTopics(run);
@@ -197,6 +199,7 @@ final class PlanJob implements Job {
       for (Step step : stepsInOrder()) {
         run.operator.begin(step.number(), step.title());
         doIfDue(step);
+        areKeysFinished |= step.task() == Task.FINISH_KEYS;
       }
     } catch (Look.Outdated e) {
       throw replan(e);
@@ -385,7 +388,21 @@ final class PlanJob implements Job {
         run.operator.warn(line);
         run.log.add("left", line);
       }
+      if (leavesDecidedKeys()) {
+        run.operator.warn(
+            "Some decided keys may not be written yet, and a new plan does not know the decisions. Before you make another script, run this one again, or write the keys with --write-keys and the saved file.");
+      }
       tasks.writes.showWayBack();
     }
+  }
+
+  /** A rebuild can make the replicas equal in a key that still awaits its tombstone. */
+  private boolean leavesDecidedKeys() {
+    return run.acts()
+        && !run.arguments.onlyWrites()
+        && !run.arguments.restores()
+        && !areKeysFinished
+        && !run.notes().isDone(Verification.COMPARED)
+        && !run.notes().noted(Gatekeeper.ROUTE).isEmpty();
   }
 }

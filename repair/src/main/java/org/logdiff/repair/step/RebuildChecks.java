@@ -23,7 +23,7 @@ record RebuildChecks(Run run) {
     PartitionState now = run.picture.of(partition);
     if (!sources.contains(now.leader())) {
       throw new Stop(
-          "the leader of %s is %s, but only the brokers %s are known to be correct. Compare again for a new script."
+          "the leader of %s is %s, but only the brokers %s are known to be correct. Make one of them the leader, and run this again. If the replicas have changed otherwise, compare again for a new script."
               .formatted(partition, now.leaderInWords(), Lists.ids(sources)));
     }
   }

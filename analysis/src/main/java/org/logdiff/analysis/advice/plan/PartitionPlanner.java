@@ -331,9 +331,9 @@ final class PartitionPlanner {
 
   /**
    * Row "wrong leader". A move changes what consumers get, so it waits for the answer if it rests
-   * on one replica's silence. Then, and if the files show that the next leader lacks live keys,
-   * only a rebuild from that replica is a reason to move. A replica that catches up copies the new
-   * leader's faults.
+   * on one replica's silence, or if the answer may clear the leader. Then, and if the files show
+   * that the next leader lacks live keys, only a rebuild from that replica is a reason to move. A
+   * replica that catches up copies the new leader's faults.
    */
   private void moveLeadership(List<Finding> findings) {
     RepairLeaders leaders = new RepairLeaders(assessment);
@@ -341,7 +341,8 @@ final class PartitionPlanner {
     boolean hidesLiveKeys =
         leaders.next().stream()
             .anyMatch(next -> TooFewOffsets.areLackedBy(next.name(), assessment.findings()));
-    boolean waitsForAnswer = assessment.leadsOnSilence(leaders.candidates());
+    boolean waitsForAnswer =
+        assessment.leadsOnSilence(leaders.candidates()) || assessment.mayAnswerClearLeader();
     if (!leaders.mustMove()
         || waitsForSalvage()
         || ((hidesLiveKeys || waitsForAnswer) && !isAnyRebuilt())

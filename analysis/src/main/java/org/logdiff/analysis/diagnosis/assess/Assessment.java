@@ -240,6 +240,13 @@ public final class Assessment {
                     next -> silence().separates(replicas.indexOf(next), replicas.indexOf(leader))));
   }
 
+  /** Whether the keys must be decided, and no finding proves the present leader wrong. */
+  public boolean mayAnswerClearLeader() {
+    return keyRepair.stream()
+        .flatMap(repair -> repair.eligible().stream())
+        .anyMatch(each -> placement().isLeader(each.broker()) && !each.is(ReplicaState.WRONG));
+  }
+
   /** In a topic that is not compacted, no cleaner can have removed a record that is absent. */
   public Silence silence() {
     return disputes().silence().exists() && mayBeCompacted() ? disputes().silence() : Silence.NONE;

@@ -155,15 +155,20 @@ public record KeyRepair(
   }
 
   /**
-   * @param orIndexes whether an index may be faulty too. The disputed keys go by each replica's own
-   *     log and transaction index, so such a fault hides no key.
+   * @param isSilent whether a key rests on one replica's silence. A faulty index or a missing
+   *     beginning is then enough. The disputed keys go by each replica's own log and transaction
+   *     index, so such a fault hides no key.
    */
-  private static boolean differsOnlyIn(Assessment partition, boolean orIndexes) {
+  private static boolean differsOnlyIn(Assessment partition, boolean isSilent) {
     DifferingKeys keys = partition.facts().comparison().differingKeys();
-    Predicate<Finding> isOfIndex = each -> orIndexes && KindTable.isFaultOfIndex(each.kind());
+    Predicate<Finding> isOfIndex = each -> isSilent && KindTable.isFaultOfIndex(each.kind());
     Predicate<Finding> isOfFirstKeys =
         each -> KindTable.lacksBeginning(each) && partition.isCompacted();
-    return partition.findings().stream().anyMatch(isOfIndex.or(KindMeaning::asksWhoIsCorrect))
+    return partition.findings().stream()
+            .anyMatch(
+                isOfIndex
+                    .or(KindMeaning::asksWhoIsCorrect)
+                    .or(each -> isSilent && isOfFirstKeys.test(each)))
         && !partition.isMetadataLog()
         && !partition.hasUnreadableReplica()
         && !partition.hasUnlistedFindings()

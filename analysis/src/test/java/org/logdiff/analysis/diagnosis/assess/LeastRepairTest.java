@@ -95,7 +95,7 @@ class LeastRepairTest {
                 .with(Downstream.UNKNOWN.withGroups(List.of("audit", "shop"), List.of("shop"))));
 
     assertEquals(
-        "keep-uncommitted-tail move-leadership pause-compaction save-copies save-disputed-values decide-keys ask-about-applications ask-about-applications rebuild-by-reassignment compare resume-compaction restore-preferred-leaders restore-streams-stores write-for-consumers",
+        "keep-uncommitted-tail move-leadership pause-compaction save-copies save-disputed-values decide-keys ask-about-applications ask-about-applications move-leadership rebuild-by-reassignment compare resume-compaction restore-preferred-leaders restore-streams-stores write-for-consumers",
         plan.actions().stream().map(each -> each.type().id()).collect(Collectors.joining(" ")));
     assertEquals(
         new ApplicationQuestion(

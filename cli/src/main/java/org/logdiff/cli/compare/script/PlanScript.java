@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.advice.plan.Plan;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.repair.Differences;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.bulk.LazyList;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.output.decode.RecordDecoder;
 
 /**
@@ -40,10 +43,16 @@ public final class PlanScript {
     plan.assessments().stream()
         .filter(partition -> partition.hasUnlistedFindings() && partition.provenSources().isEmpty())
         .forEach(partition -> omissions.add(Scripted.unlisted(partition)));
-    List<String> replacedMarkers =
-        plan.actions().stream()
-            .flatMap(action -> action.targets(Provision.ACCEPT_REPLACED_MARKERS).stream())
-            .flatMap(target -> target.replacedMarkers().stream())
+    // No repair ends these findings, so the last comparison must accept them.
+    List<String> lasting =
+        Stream.concat(
+                plan.actions().stream()
+                    .flatMap(action -> action.targets(Provision.ACCEPT_REPLACED_MARKERS).stream())
+                    .flatMap(target -> target.replacedMarkers().stream()),
+                plan.assessments().stream()
+                    .flatMap(partition -> partition.findings().stream())
+                    .filter(finding -> finding.kind() == FindingKind.SEGMENT_LOST_ON_ALL_REPLICAS)
+                    .map(Finding::fingerprint))
             .toList();
     return new Script(
         comments(origin, steps),
@@ -66,8 +75,7 @@ public final class PlanScript {
             Listing.DIFFERENCES,
             differences(collected.partitions),
             Listing.KNOWN_FINDINGS,
-            LazyList.concat(
-                List.of(Scripted.knownFindings(collected.partitions), replacedMarkers))),
+            LazyList.concat(List.of(Scripted.knownFindings(collected.partitions), lasting))),
         collected.tombstones.counts());
   }
 

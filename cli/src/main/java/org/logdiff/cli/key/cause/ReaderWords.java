@@ -25,7 +25,7 @@ public final class ReaderWords {
   public enum Logs {
     WHOLE_AND_EQUAL,
     NOT_COMPARED,
-    /** They differ, or a part of them could not be examined. */
+    /** They differ, a replica was not given, or a part of them could not be examined. */
     IN_DOUBT,
     /** The only given replica has a fault, so it may have lost the key's value. */
     NOT_WHOLE
@@ -69,7 +69,7 @@ public final class ReaderWords {
           adviseReload(
               diagnosis,
               answer.advise(
-                  "The replicas were not compared. Compare them with logdiff first, and change no store unless they are consistent."));
+                  "If the topic has several replicas, compare all of them with logdiff first. Change no store unless they are consistent, because a store may have the last copy of a live key."));
       case IN_DOUBT, NOT_WHOLE ->
           answer
               .advise(

@@ -247,7 +247,7 @@ class DecodingCommandsTest {
         withoutSchemas.replaceAll("\\s+", " "),
         "No record with this key",
         "some keys of orders could not be decoded for certain (schema id 3 is unknown");
-    assertFalse(out(0, "key", "{\"id\":1}", cluster, "-t", "orders").contains("decoded"));
+    assertFalse(out(3, "key", "{\"id\":1}", cluster, "-t", "orders").contains("decoded"));
     Path bare = Serialized.write(results.resolve("bare-0"), List.of(withKey("0a0161")));
     assertHas(out(3, "key", "{\"sku\":\"a\"}", bare), "binary");
     assertFalse(out(0, "key", "a", bare).contains("binary"));

@@ -212,7 +212,8 @@ public final class ProtocolMock implements AutoCloseable {
     }
 
     public boolean has(int node, long offset) {
-      return log(node).containsKey(offset);
+      return log(node).containsKey(offset)
+          && log(node).get(offset).sizeInBytes() > DefaultRecordBatch.RECORD_BATCH_OVERHEAD;
     }
 
     /** Takes the next offset, at which only some replicas have a record; all if none is named. */
@@ -310,6 +311,39 @@ public final class ProtocolMock implements AutoCloseable {
     /** Takes the next offset, at which compaction has left no record. */
     public synchronized void skipOffset() {
       endOffset = endOffset + 1;
+    }
+
+    /**
+     * Gives the replicas that lack a batch its header without records, for every third batch of a
+     * range. The cleaner leaves that of a producer's last batch, and no lost segment would.
+     */
+    public void leaveEmptyBatches(int holder, long fromOffset, long untilOffset, Integer... nodes) {
+      List<Long> offsets =
+          log(holder).keySet().stream()
+              .filter(each -> fromOffset <= each && each < untilOffset)
+              .toList();
+      for (int i = 2; i < offsets.size(); i += 3) {
+        long offset = offsets.get(i);
+        RecordBatch whole = log(holder).get(offset).batches().iterator().next();
+        ByteBuffer empty = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+        DefaultRecordBatch.writeEmptyHeader(
+            empty,
+            whole.magic(),
+            whole.producerId(),
+            whole.producerEpoch(),
+            whole.baseSequence(),
+            offset,
+            offset,
+            whole.partitionLeaderEpoch(),
+            whole.timestampType(),
+            whole.maxTimestamp(),
+            false,
+            false);
+        for (int node : nodes) {
+          logs.computeIfAbsent(node, _ -> new ConcurrentSkipListMap<>())
+              .put(offset, MemoryRecords.readableRecords(ByteBuffer.wrap(empty.array())));
+        }
+      }
     }
 
     /** Changes a byte of the last value in one replica's batch, so that its checksum is wrong. */

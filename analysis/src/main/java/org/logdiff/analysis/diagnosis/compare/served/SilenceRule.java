@@ -151,6 +151,17 @@ final class SilenceRule {
     private boolean mayAdd(int source, int target) {
       Last kept = committed.get(source);
       Last own = committed.get(target);
+      ReplicaRange range = ranges.get(target);
+      // A later log start shows why the target lacks a value, but not that the key still exists.
+      if (kept.isValue()
+          && dueFromOffsets[target] <= kept.offset()
+          && kept.offset() < range.start()) {
+        return isHeldByTwo(kept);
+      }
+      // The damage can have cost the target the ABORT of a record that then superseded the value.
+      if (kept.isValue() && range.mayHideAtOrAbove(kept.offset()) && isHeldByTwo(kept)) {
+        return true;
+      }
       if (!isReadable(target, kept.offset()) || (!kept.isValue() && isLackedByTwo(own, target))) {
         return true;
       }
@@ -158,6 +169,14 @@ final class SilenceRule {
           own.offset() < 0
               && batches.dataAt(kept.offset(), target).filter(SilenceRule::isWhole).isEmpty();
       return !isTargetSilent && isKeptCommitted(source);
+    }
+
+    private boolean isHeldByTwo(Last value) {
+      int holders = 0;
+      for (Last each : committed) {
+        holders += each.valueOffset() == value.valueOffset() ? 1 : 0;
+      }
+      return holders >= 2;
     }
 
     private boolean isKeptCommitted(int source) {
