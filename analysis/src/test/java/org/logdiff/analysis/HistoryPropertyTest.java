@@ -1,5 +1,6 @@
 package org.logdiff.analysis;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
@@ -53,6 +54,13 @@ class HistoryPropertyTest {
     SortedMap<String, Integer> counts =
         HistoryProperty.DOES_NO_HARM_IN_ALL_LIVES_WITH_CLUSTER_METADATA.check(seed, 1);
     assertTrue(counts.containsKey(limit.name()), counts::toString);
+  }
+
+  /** The topic had cleanup.policy=compact,delete for less than a millisecond. */
+  @Test
+  void whatABriefRetentionHasDeletedIsNoLoss() {
+    assertDoesNotThrow(
+        () -> HistoryProperty.DOES_NO_HARM_IN_ALL_LIVES_WITH_CLUSTER_METADATA.check(56560857, 1));
   }
 
   @Test

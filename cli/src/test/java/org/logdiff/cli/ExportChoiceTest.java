@@ -47,7 +47,7 @@ class ExportChoiceTest {
 
   @Test
   void oneReplicaNamesItsLongOutageAndTheGapsInsideItsSegments() {
-    assertEquals(0, export(List.of(Samples.named("lost-tombstone").broker("kafka2"))), test.out());
+    assertEquals(3, export(List.of(Samples.named("lost-tombstone").broker("kafka2"))), test.out());
     assertTrue(test.out().contains("out of the ISR for long enough"), test.out());
     assertTrue(test.out().contains("No segment has offsets 0, 3 and 5-12"), test.out());
   }

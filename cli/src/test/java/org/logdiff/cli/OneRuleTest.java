@@ -50,6 +50,14 @@ class OneRuleTest {
   }
 
   @Test
+  void aReloadIsNotAdvisedWhileAKnownReplicaIsMissing() {
+    Sample sample = Samples.named("healthy-after-outage");
+    String text =
+        run(0, "key", "none", sample.broker("kafka1"), sample.broker("kafka2"), "-t", "foo");
+    assertTrue(text.contains("Keep the stores") && !text.contains(RELOAD), text);
+  }
+
+  @Test
   void aReloadIsNotAdvisedFromALogThatIsNotWhole() throws IOException {
     Sample sample = Samples.named("healthy-after-outage").copyTo(folder);
     new Mutation.DropFile("kafka1" + FIRST_SEGMENT + ".log").apply(sample.directory());

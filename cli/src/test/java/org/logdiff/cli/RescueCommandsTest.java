@@ -82,7 +82,8 @@ class RescueCommandsTest {
           boolean lacksMarker =
               console.err().contains("Skipped the transaction")
                   || console.err().contains("which records were committed");
-          assertEquals(lacksMarker ? 3 : 0, status, console::err);
+          boolean wasAway = console.err().contains("out of the ISR for long enough");
+          assertEquals(lacksMarker || wasAway ? 3 : 0, status, console::err);
           assertFalse(console.err().contains("damaged"), console::err);
         }
       }

@@ -2,15 +2,22 @@ package org.logdiff.cli;
 
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
+import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.input.unpack.Unpacker;
+import org.logdiff.cli.output.key.ListingDigest;
 import org.logdiff.format.disk.EvidenceView;
 
 /** A console that keeps what is written. */
 public final class TestConsole {
+  static {
+    fixListingSalt();
+  }
+
   /** Unpacks archives, as the program does. */
   private static final EvidenceView UNPACKING =
       new EvidenceView(new Unpacker(Path.of(System.getProperty("java.io.tmpdir"))));
@@ -51,5 +58,16 @@ public final class TestConsole {
 
   public String err() {
     return err.toString(StandardCharsets.UTF_8);
+  }
+
+  /** The salt of a listing's digests is random in the program, and transcripts need a fixed one. */
+  public static void fixListingSalt() {
+    try {
+      Field salt = ListingDigest.class.getDeclaredField("SALT");
+      salt.setAccessible(true);
+      Arrays.fill((byte[]) salt.get(null), (byte) 0);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(e.getMessage(), e);
+    }
   }
 }

@@ -664,7 +664,14 @@ public final class ClusterFetch implements AutoCloseable {
         throw e;
       }
       scratch.keepOnly(METADATA_LOG, Set.of());
-      return fetchMetadataLog(false); // the findings then say that the history is missing
+      Path latest = fetchMetadataLog(false);
+      omissions.add(
+          "the metadata log below its latest snapshot",
+          (e instanceof Refusal ? "the controller " : "it does not fit on the disk: ")
+              + MarkedNames.foreign(e.getMessage())
+              + ". To see earlier outages, give a controller's log dir",
+          false);
+      return latest;
     }
   }
 

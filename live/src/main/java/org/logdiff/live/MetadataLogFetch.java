@@ -35,6 +35,9 @@ final class MetadataLogFetch {
   /** Elections that fail use up epochs without leaving a record. */
   private static final int MOST_EMPTY_EPOCHS = 20;
 
+  private static final String NO_OLDER_SNAPSHOT =
+      "has restarted, and offers no older snapshot until it next trims its log";
+
   private final EvidenceView view;
   private final Brokers controllers;
   private final String clusterId;
@@ -84,10 +87,12 @@ final class MetadataLogFetch {
   private void copy(Brokers.MetadataRecords first, boolean isWhole) throws IOException {
     Brokers.MetadataRecords response = first;
     Brokers.EpochEnd end = first.snapshot().orElse(new Brokers.EpochEnd(0, 0));
+    Optional<Brokers.EpochEnd> oldestSnapshot = Optional.empty();
     if (first.snapshot().isPresent()) {
       copySnapshot(end);
       if (isWhole && first.logStartOffset() + 1 < end.endOffset()) {
         end = oldestStart(first.logStartOffset(), end);
+        oldestSnapshot = Optional.of(end).filter(id -> id.endOffset() == first.logStartOffset());
       }
       response = controllers.fetchMetadata(clusterId, end.endOffset(), end.epoch());
     }
@@ -98,12 +103,16 @@ final class MetadataLogFetch {
     int snapshotEpoch = first.snapshot().map(Brokers.EpochEnd::epoch).orElse(0);
     Path file = newFile(LogFileName.of(LogFileName.Kind.LOG, baseOffset).toString());
     end = new Brokers.EpochEnd(end.epoch(), baseOffset);
+    ControllerStart start = new ControllerStart(first.controllerId());
     while (end.endOffset() < highWatermark) {
       WholeBatches batches =
           new WholeBatches(response.batches(), end.endOffset(), false, highWatermark);
       while (batches.next()) {
         int epoch = batches.header().map(RecordBatchHeader::partitionLeaderEpoch).orElse(0);
         end = new Brokers.EpochEnd(epoch, batches.lastOffset() + 1);
+        if (oldestSnapshot.isPresent()) {
+          start.note(batches);
+        }
       }
       if (batches.endAt() == 0) {
         throw new Refusal(Refusal.Kind.OTHER, "serves nothing at offset " + end.endOffset());
@@ -122,27 +131,31 @@ final class MetadataLogFetch {
     if (highWatermark < 0) {
       throw new Refusal(Refusal.Kind.OTHER, "has only just been elected");
     }
+    if (start.isRecent()) {
+      throw new Refusal(Refusal.Kind.OTHER, NO_OLDER_SNAPSHOT);
+    }
+    if (oldestSnapshot.isPresent()) {
+      copySnapshot(oldestSnapshot.get());
+    }
   }
 
-  /** Where the oldest fetch can begin. The snapshot at that place is copied, if one is needed. */
+  /** Where the oldest fetch can begin. */
   private Brokers.EpochEnd oldestStart(long logStartOffset, Brokers.EpochEnd latest)
       throws IOException {
     if (logStartOffset == 0) {
       return new Brokers.EpochEnd(latest.epoch(), 1);
     }
-    // A snapshot ends at the log start. Only with its epoch is that offset served.
+    // The log start is served only with the epoch of the oldest snapshot, which usually ends there.
     int nextEpoch =
         firstBatch(controllers.fetchMetadata(clusterId, logStartOffset + 1, latest.epoch()))
             .map(RecordBatchHeader::partitionLeaderEpoch)
             .orElse(0);
     for (int epoch = nextEpoch; epoch > Math.max(0, nextEpoch - MOST_EMPTY_EPOCHS); epoch--) {
       if (controllers.fetchMetadata(clusterId, logStartOffset, epoch).snapshot().isEmpty()) {
-        Brokers.EpochEnd oldest = new Brokers.EpochEnd(epoch, logStartOffset);
-        copySnapshot(oldest);
-        return oldest;
+        return new Brokers.EpochEnd(epoch, logStartOffset);
       }
     }
-    return latest;
+    throw new Refusal(Refusal.Kind.OTHER, NO_OLDER_SNAPSHOT);
   }
 
   private static Optional<RecordBatchHeader> firstBatch(Brokers.MetadataRecords response) {

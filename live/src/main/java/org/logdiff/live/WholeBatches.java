@@ -93,10 +93,15 @@ final class WholeBatches {
 
   /** The type of a control batch's record; unknown if the batch is empty. */
   ControlRecord.Type controlType(RecordCursor records) {
-    return records.open(bytes.array(), bytes.arrayOffset() + at) && records.next()
+    return open(records) && records.next()
         ? ControlRecord.of(records.record())
             .map(ControlRecord::type)
             .orElse(ControlRecord.Type.UNKNOWN)
         : ControlRecord.Type.UNKNOWN;
+  }
+
+  /** Whether the records of the current batch can be read. */
+  boolean open(RecordCursor records) {
+    return records.open(bytes.array(), bytes.arrayOffset() + at);
   }
 }

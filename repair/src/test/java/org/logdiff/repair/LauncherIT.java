@@ -1154,4 +1154,12 @@ class LauncherIT {
       return files.filter(Files::isRegularFile).sorted().toList();
     }
   }
+
+  @Test
+  void aJvmThatRejectsAFlagIsNoFinding() throws Exception {
+    environment.put("JAVA_HOME", fakeJava("27").toString());
+    Outcome outcome = launch("--version");
+    assertEquals(2, outcome.status());
+    assertTrue(outcome.err().contains("the JVM does not start"), outcome.err());
+  }
 }

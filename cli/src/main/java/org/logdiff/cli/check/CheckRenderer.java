@@ -97,7 +97,10 @@ public final class CheckRenderer {
                 + Figures.count(report.partitions().size(), "replica")
                 + " ("
                 + depth(report.level())
-                + "), without comparing brokers."),
+                + "), without comparing brokers."
+                + (report.level() == CheckLevel.QUICK
+                    ? " --quick does not verify the records' checksums, or look for values that outlive their tombstones."
+                    : "")),
         paragraphs,
         causes,
         report.failures(),

@@ -16,6 +16,7 @@ import org.logdiff.analysis.command.export.TopicExportReport;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
+import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
@@ -116,7 +117,10 @@ public final class ExportRenderer {
             records(report.records()),
             report.offsets().map(range -> " (" + offsets(List.of(range)) + ")").orElse(""),
             how,
-            report.isComplete() ? "" : " INCOMPLETE.");
+            report.notExamined().stream()
+                    .anyMatch(note -> note.has(NotExamined.Cause.UNCHECKED_OUTAGE))
+                ? " They may be INCOMPLETE or WRONG."
+                : report.isComplete() ? "" : " INCOMPLETE.");
   }
 
   private void details(ExportReport report) throws IOException {

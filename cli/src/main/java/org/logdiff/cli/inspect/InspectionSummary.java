@@ -136,6 +136,13 @@ public final class InspectionSummary implements ItemRenderer {
               + Figures.bytes(totals.valueBytes().getSum())
               + "; the largest value has "
               + Figures.bytes(Math.max(0, totals.valueBytes().getMax())));
+      if (totals.headerBytes().getSum() > 0) {
+        fact(
+            "headers",
+            Figures.bytes(totals.headerBytes().getSum())
+                + " uncompressed; the most in one record is "
+                + Figures.bytes(totals.headerBytes().getMax()));
+      }
     }
     if (totals.of(Count.UNREADABLE_BYTES) > 0) {
       fact(

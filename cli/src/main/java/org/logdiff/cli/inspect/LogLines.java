@@ -9,6 +9,7 @@ import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.cli.output.key.ListingDigest;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.ShownBytes;
@@ -147,7 +148,7 @@ final class LogLines {
     boolean isRead = item.reading().isPresent() || item.control().isPresent();
     if (!isRead) {
       if (!style.showsKeys() || item.record().key().isEmpty()) {
-        summary.add(item.record().key().map(k -> "key " + bytes.hidden(k)).orElse("no key"));
+        summary.add(item.record().key().map(k -> "key " + ListingDigest.tagOf(k)).orElse("no key"));
       }
       if (!style.showsValues()) {
         item.record()

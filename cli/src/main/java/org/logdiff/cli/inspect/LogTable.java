@@ -24,7 +24,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
 final class LogTable {
   private static final int LEAST_OFFSET_COLUMNS = 6;
   private static final int OUTCOME_COLUMNS = "committed".length();
-  private static final int KEY_COLUMNS = RecordCells.HASH_COLUMNS;
+  private static final int KEY_COLUMNS = "999 B #12345678".length();
   private static final String GAP = "  ";
   private static final String RECORD_HEADINGS = keyAndValue("KEY", "VALUE");
   private static final String BATCH_HEADINGS = batchCells("PRODUCER", "RECORDS", "BYTES", "CODEC");

@@ -6,7 +6,7 @@ import org.logdiff.analysis.evidence.replica.key.DecodedKey;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
-import org.logdiff.cli.output.key.KeyDigest;
+import org.logdiff.cli.output.key.ListingDigest;
 import org.logdiff.cli.output.text.ShownBytes;
 import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordHeader;
@@ -16,11 +16,6 @@ import org.logdiff.format.message.RecordReading;
 
 /** A record's key and value for one line of a table, as far as the user has asked to see them. */
 public final class RecordCells {
-  private static final int HASH_DIGITS = 8;
-
-  /** Of the hash that stands for a key. */
-  public static final int HASH_COLUMNS = KeyDigest.ALGORITHM.length() + HASH_DIGITS;
-
   private static final String GAP = "  ";
 
   /** A message's kind, version and fields. Beside a key, the fields say more than the kind. */
@@ -46,7 +41,7 @@ public final class RecordCells {
         .map(key ->
             style.showsKeys()
                 ? bytes.shown(key, style.decoder().key(item))
-                : KeyDigest.of(key, HASH_DIGITS))
+                : ListingDigest.tagOf(key))
         .orElse(item.reading().isPresent() ? "" : "null");
   }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.cli.output.key.KeyDigest;
+import org.logdiff.cli.output.key.ListingDigest;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.cli.output.record.ByteBuilder;
 import org.logdiff.format.Bytes;
@@ -43,6 +44,8 @@ final class RecordLines {
   private static final byte[] NULL = ByteBuilder.ascii("null");
   private static final byte[] SIZE = ByteBuilder.ascii("{\"size\":");
   private static final byte[] HASH = ByteBuilder.ascii(",\"hash\":\"" + KeyDigest.ALGORITHM);
+  private static final byte[] SALTED_HASH =
+      ByteBuilder.ascii(",\"hash\":\"" + ListingDigest.PREFIX);
   private static final byte[] TEXT = ByteBuilder.ascii("\",\"text\":\"");
   private static final byte[] BASE64 = ByteBuilder.ascii("\",\"base64\":\"");
   private static final byte[] END = ByteBuilder.ascii("\"}");
@@ -181,8 +184,12 @@ final class RecordLines {
       text.add(NULL);
       return true;
     }
-    KeyDigest.hash(array, at, length, hash);
-    text.add(SIZE).number(length).add(HASH).hex(hash);
+    if (isShown) {
+      KeyDigest.hash(array, at, length, hash);
+    } else {
+      ListingDigest.hash(array, at, length, hash);
+    }
+    text.add(SIZE).number(length).add(isShown ? HASH : SALTED_HASH).hex(hash);
     if (isShown && !content(array, at, length)) {
       return false;
     }

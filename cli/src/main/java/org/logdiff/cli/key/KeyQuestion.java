@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.check.CheckRequest;
@@ -24,8 +25,11 @@ import org.logdiff.analysis.command.key.KeyInquiry;
 import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.command.key.TopicFacts;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.CompactOnlyTopic;
+import org.logdiff.analysis.diagnosis.assess.UnseenReplicas;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
@@ -42,6 +46,7 @@ import org.logdiff.cli.key.history.KeySearch;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.privacy.Shown;
 
 /**
  * Asks for the cause behind each key that a search has found, and behind the key as it was typed.
@@ -57,6 +62,7 @@ final class KeyQuestion {
   private final Set<String> topicsWithKey = new HashSet<>();
   private Map<String, Assessment> compared = Map.of();
   private List<CheckedPartition> checked = List.of();
+  private List<TopicFacts> topics = List.of();
 
   /** The partitions that a reader of an absent key may be told to read again. */
   private List<TopicFacts.Searched> reloaded = List.of();
@@ -104,6 +110,7 @@ final class KeyQuestion {
    * absent key, it compares the topics that a reader may be told to read again.
    */
   void compare(Console console, List<List<Path>> brokers, KeySearch found, KeyDiagnosis diagnosis) {
+    topics = diagnosis.topics();
     if (found.histories().isEmpty()
         && diagnosis.answers().isEmpty()
         && diagnosis.mayHaveLostValues().isEmpty()) {
@@ -171,6 +178,7 @@ final class KeyQuestion {
                 .distinct()
                 .flatMap(partition -> assessment(partition).stream())
                 .flatMap(partition -> ComparisonWords.doubtAbout(partition).stream()),
+            ofRetention(found),
             reloaded(_ -> true)
                 .flatMap(partition -> assessment(partition).stream())
                 .flatMap(partition -> ComparisonWords.objectionTo(partition).stream())
@@ -178,6 +186,29 @@ final class KeyQuestion {
             doubtsOfCheck())
         .flatMap(Function.identity())
         .toList();
+  }
+
+  /** Retention takes the latest value of a key too, and leaves no tombstone to be found. */
+  private Stream<String> ofRetention(KeySearch found) {
+    Set<String> withKey =
+        found.histories().stream().map(KeyHistory::partition).collect(Collectors.toSet());
+    return topics.stream()
+        .filter(topic -> CompactOnlyTopic.hasRetention(topic.config()))
+        .flatMap(topic ->
+            CompactOnlyTopic.named(topic.name()).stream()
+                .flatMap(kind ->
+                    topic.partitions().stream()
+                        .filter(each -> each.startOffset() > 0)
+                        .filter(each ->
+                            withKey.isEmpty() || withKey.contains(each.partition().toString()))
+                        .limit(1)
+                        .map(each ->
+                            "In %s, %s. %s. Set cleanup.policy=compact, and %s"
+                                .formatted(
+                                    Shown.partition(each.partition()),
+                                    kind.summary(topic.config(), each.startOffset()),
+                                    Words.capital(kind.effect()),
+                                    kind.rescue()))));
   }
 
   private Stream<String> doubtsOfCheck() {
@@ -263,10 +294,22 @@ final class KeyQuestion {
     } else if (!doubts(search).isEmpty()
         || !search.gaps().isEmpty()
         || diagnosis.topics().stream().anyMatch(each -> !each.unread().isEmpty())
-        || MissingReplicaWords.mayAnyLackTombstones(diagnosis)) {
+        || MissingReplicaWords.mayAnyLackTombstones(diagnosis)
+        || reloaded.stream().anyMatch(each -> each.missingLeader().isPresent())
+        || unseenReplicas().anyMatch(UnseenReplicas::exist)) {
       return ReaderWords.Logs.IN_DOUBT;
     }
-    return reloaded.isEmpty() ? ReaderWords.Logs.NOT_COMPARED : ReaderWords.Logs.WHOLE_AND_EQUAL;
+    return reloaded.isEmpty()
+            || reloaded.stream().anyMatch(each -> each.replicas() == 1)
+            || unseenReplicas().anyMatch(UnseenReplicas::areLikely)
+        ? ReaderWords.Logs.NOT_COMPARED
+        : ReaderWords.Logs.WHOLE_AND_EQUAL;
+  }
+
+  private Stream<UnseenReplicas> unseenReplicas() {
+    return reloaded(_ -> true)
+        .flatMap(partition -> assessment(partition).stream())
+        .map(Assessment::unseen);
   }
 
   private Answer withComparison(Answer answer, KeySearch search, KeyDisclosure keys) {

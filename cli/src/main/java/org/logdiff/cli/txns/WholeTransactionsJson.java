@@ -2,6 +2,7 @@ package org.logdiff.cli.txns;
 
 import java.util.List;
 import org.logdiff.analysis.diagnosis.transaction.health.WholeFates;
+import org.logdiff.analysis.transaction.listing.Atomicity;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransactionsReport;
@@ -48,7 +49,7 @@ public record WholeTransactionsJson(
           whole.endedMs(),
           whole.isByEpoch() ? "epoch" : "clocks",
           whole.isByOrder(),
-          whole.holdsInPart(),
+          new Atomicity(fates).isNotAtomic(whole),
           fates
               .causeOf(whole.producerId(), whole.producerEpoch(), whole.endedMs())
               .map(AbortJson.CauseJson::of)

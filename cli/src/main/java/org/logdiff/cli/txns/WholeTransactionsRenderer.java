@@ -19,6 +19,7 @@ import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.evidence.words.Words;
+import org.logdiff.analysis.transaction.listing.Atomicity;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.WholeTransaction;
 import org.logdiff.analysis.transaction.listing.WholeTransaction.Part;
@@ -40,7 +41,10 @@ public record WholeTransactionsRenderer(
    */
   public void render(WholeTransactionsReport report, Appendable out) throws IOException {
     Page page = new Page(out, paint, printable);
-    long broken = report.transactions().stream().filter(WholeTransaction::holdsInPart).count();
+    long broken =
+        report.transactions().stream().filter(new Atomicity(report.fates())::isNotAtomic).count();
+    long waiting =
+        report.transactions().stream().filter(WholeTransaction::holdsInPart).count() - broken;
     LostMarkerSection lost = new LostMarkerSection(report.fates().lostMarkers());
     if (report.failures().isEmpty() || !report.transactions().isEmpty()) {
       page.heading(
@@ -51,7 +55,12 @@ public record WholeTransactionsRenderer(
               + " found"
               + (broken > 0
                   ? "; " + Figures.count(broken, "is", "are") + " NOT ATOMIC"
-                  : lost.lost().isEmpty() ? sameOutcomes(report) : "")
+                  : lost.lost().isEmpty() && waiting == 0 ? sameOutcomes(report) : "")
+              + (waiting > 0
+                  ? "; "
+                      + Figures.count(waiting, "is", "are")
+                      + " still open in a log that may end before the marker"
+                  : "")
               + ".");
     }
     if (detail != TextLength.QUIET) {
@@ -150,7 +159,7 @@ public record WholeTransactionsRenderer(
     page.blank();
     page.heading(
         0,
-        transaction.holdsInPart() ? Paint.Style.BAD : Paint.Style.STRONG,
+        new Atomicity(fates).isNotAtomic(transaction) ? Paint.Style.BAD : Paint.Style.STRONG,
         "Producer %d, epoch %d: %s%s"
             .formatted(
                 transaction.producerId(),
@@ -165,9 +174,13 @@ public record WholeTransactionsRenderer(
                             .orElse(""),
                 isByTimestamps(transaction) ? " (matched by timestamp)" : ""));
     if (transaction.holdsInPart()) {
-      page.item(2, "Not atomic: ", inPart(transaction));
+      page.item(
+          2,
+          new Atomicity(fates).isNotAtomic(transaction) ? "Not atomic: " : "Still open in part: ",
+          inPart(transaction));
       if (transaction.parts().stream()
-          .anyMatch(part -> part.endOffset() == null && !lacksMarker(transaction, part, fates))) {
+          .anyMatch(part ->
+              part.endOffset() == null && !new Atomicity(fates).lacksMarker(transaction, part))) {
         page.paragraph(
             2,
             "A replica on which it is open may just be behind, or may have been copied earlier. Only a comparison of the replicas can tell.");
@@ -176,7 +189,9 @@ public record WholeTransactionsRenderer(
     for (List<Part> alike :
         grouped(
             transaction.parts().stream(),
-            part -> part.partition() + content(part, lacksMarker(transaction, part, fates)))) {
+            part ->
+                part.partition()
+                    + content(part, new Atomicity(fates).lacksMarker(transaction, part)))) {
       page.item(
           2,
           "- ",
@@ -184,7 +199,7 @@ public record WholeTransactionsRenderer(
               + " on "
               + replicas(alike)
               + ": "
-              + content(alike.get(0), lacksMarker(transaction, alike.get(0), fates)));
+              + content(alike.get(0), new Atomicity(fates).lacksMarker(transaction, alike.get(0))));
     }
     for (String sentence : joinedParts(transaction, fates)) {
       page.paragraph(2, sentence);
@@ -246,12 +261,6 @@ public record WholeTransactionsRenderer(
                     + " on "
                     + replicas(alike)));
     return String.join(", ", clauses);
-  }
-
-  private static boolean lacksMarker(WholeTransaction transaction, Part part, WholeFates fates) {
-    return fates
-        .lostMarkersOf(transaction.producerId(), part.partition(), part.data())
-        .anyMatch(lost -> lost.replica().equals(part.replica()));
   }
 
   private static String withoutMarker(WholeTransaction transaction, WholeFates fates) {

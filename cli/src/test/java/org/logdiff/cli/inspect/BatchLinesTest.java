@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.inspect.Item;
+import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.output.record.ByteBuilder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.FieldBytes;
@@ -20,6 +21,10 @@ import org.logdiff.format.batch.RecordBatchHeader;
 
 /** The short way to write a batch against the general one. */
 class BatchLinesTest {
+  static {
+    TestConsole.fixListingSalt();
+  }
+
   private static final long AT_MS = 1_700_000_000_000L;
   private static final Path LOG = Path.of("/a \"b\"/foo-0/0.log");
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.RecordKind;
+import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.console.Utf8Writer;
 import org.logdiff.cli.output.decode.DecodedField;
 import org.logdiff.cli.output.record.ByteBuilder;
@@ -25,6 +26,10 @@ import org.logdiff.format.batch.RecordBatchHeader;
 
 /** The short way to write a record against the general one. */
 class RecordLinesTest {
+  static {
+    TestConsole.fixListingSalt();
+  }
+
   private static final long AT_MS = 1_700_000_000_000L;
 
   /** Left to the general way: they need escapes. */

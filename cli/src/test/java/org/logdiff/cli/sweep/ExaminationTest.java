@@ -130,7 +130,15 @@ class ExaminationTest {
     Path logDir = sample.broker("kafka2");
     Files.writeString(logDir.resolve("cleaner-offset-checkpoint"), "0\n1\nfoo 0 216\n");
     says(0, "Gaps in 1 log look like compaction", "start", logDir);
-    says(0, "No loss was found", "salvage", logDir, "-p", FOO, "--out", folder.resolve("a"));
+    says(
+        3,
+        "out of the ISR for long enough",
+        "salvage",
+        logDir,
+        "-p",
+        FOO,
+        "--out",
+        folder.resolve("a"));
     assertTrue(out.contains("--beside"), out);
     Path other = sample.broker("kafka3");
     says(

@@ -9,4 +9,13 @@ import org.logdiff.format.Bytes;
  * @param key UTF-8 in the format; kept as bytes, since nothing enforces it on disk
  * @param value empty for null
  */
-public record RecordHeader(Bytes key, Optional<Bytes> value) {}
+public record RecordHeader(Bytes key, Optional<Bytes> value) {
+  /** With the two lengths, which are zigzag varints. */
+  public int storedBytes() {
+    return withLength(key.length()) + value.map(bytes -> withLength(bytes.length())).orElse(1);
+  }
+
+  private static int withLength(int length) {
+    return length + Math.ceilDiv(Integer.SIZE + 1 - Integer.numberOfLeadingZeros(length), 7);
+  }
+}

@@ -163,4 +163,13 @@ public enum InternalTopic {
     }
     return new MessageReader(catalog(), schema, version).read(in);
   }
+
+  /** The controller that a record of the metadata log registers or unregisters. */
+  public static OptionalInt controllerIdIn(Bytes value) {
+    return CLUSTER_METADATA.read(Optional.empty(), Optional.of(value)).value().orElse(null)
+                instanceof MessageReading.Read read
+            && read.fields().field("controllerId").orElse(null) instanceof MessageValue.Whole id
+        ? OptionalInt.of((int) id.value())
+        : OptionalInt.empty();
+  }
 }

@@ -362,6 +362,8 @@ final class FindingActions {
         || type == Note.AVOID_ELECTIONS
         || type == Note.CONFIRM_LOG_STARTS
         || type == Note.EXPORT_BEGINNING
+        || type == Note.EQUALIZE_RETENTION
+        || type == Note.COMPACT_STATE_TOPIC
         || type == COMPARE_FIRST
         || type == ClusterAction.ELECT_COMPLETE_REPLICA
         || type == ABORT_TRANSACTION
@@ -381,6 +383,14 @@ final class FindingActions {
   }
 
   private List<ActionType> byKind(Finding finding) {
+    List<ActionType> types = new ArrayList<>(ofKind(finding));
+    if (finding.detail().logStart().unequalSettings() != null) {
+      types.add(Note.EQUALIZE_RETENTION);
+    }
+    return types;
+  }
+
+  private List<ActionType> ofKind(Finding finding) {
     return switch (finding.kind()) {
       // PartitionPlanner has all that these need.
       case LOST_TOMBSTONE,
@@ -446,6 +456,8 @@ final class FindingActions {
       case COORDINATOR_EPOCH_BACKWARDS, UNDECODABLE_PAYLOAD -> List.of(Note.CHECK_OTHER_REPLICAS);
       case UNDECODABLE_BATCH -> List.of(Note.SKIP_UNDECODABLE_BATCH);
       case SCHEMAS_TOPIC_NOT_COMPACTED -> List.of(Note.COMPACT_SCHEMAS_TOPIC);
+      case STATE_TOPIC_NOT_COMPACTED -> List.of(Note.COMPACT_STATE_TOPIC);
+      case FOLLOWER_CANNOT_CATCH_UP -> List.of(Note.RAISE_SEGMENT_BYTES);
       case NULL_KEY_IN_COMPACTED_TOPIC -> List.of(Note.COPY_RECORDS_WITHOUT_KEY);
       case LEADER_EPOCH_CHECKPOINT_MISMATCH -> List.of(REBUILD_LEADER_EPOCHS);
       case OFFSET_OVERFLOW,
@@ -665,10 +677,11 @@ final class FindingActions {
       case LEADS_WITHOUT_FIRST_SEGMENTS -> List.of(COPY_AGAIN);
       case MISSING_SEGMENTS -> List.of(KEEP_STOPPED, Note.FIND_MISSING_SEGMENTS);
       case NOT_LOADED -> List.of(KEEP_STOPPED, SAVE_COPIES);
+      case OLDER_THAN_METADATA ->
+          List.of(KEEP_STOPPED, RESTORE_MISSING_FILES, Note.CHECK_GROUP_OFFSETS);
       case ABSENT_REPLICA,
           MAY_LEAD_WITHOUT_LOG,
           MISSING_END,
-          OLDER_THAN_METADATA,
           OTHER_PARTITIONS_LOG,
           SOURCE_OF_MOVE_IS_GONE ->
           List.of(KEEP_STOPPED, RESTORE_MISSING_FILES);

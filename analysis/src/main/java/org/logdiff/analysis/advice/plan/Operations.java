@@ -21,7 +21,11 @@ import org.logdiff.analysis.diagnosis.assess.Broker;
 final class Operations {
   /** These leave a restart to the operator's judgement, and so have no operations. */
   private static final Set<ActionType> RESTARTING =
-      Set.of(Note.CHECK_CLEANER, Note.RAISE_MAX_MESSAGE_BYTES, SpaceAction.ENABLE_CLEANER);
+      Set.of(
+          Note.CHECK_CLEANER,
+          Note.RAISE_MAX_MESSAGE_BYTES,
+          Note.RAISE_SEGMENT_BYTES,
+          SpaceAction.ENABLE_CLEANER);
 
   private final Action action;
 

@@ -18,6 +18,7 @@ enum SaveException {
   HASTENS_COMPACTION(
       ClusterAction.RESUME_COMPACTION,
       Note.COMPACT_SCHEMAS_TOPIC,
+      Note.COMPACT_STATE_TOPIC,
       Note.CHECK_CLEANER,
       Note.RAISE_MAX_MESSAGE_BYTES),
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.check.account.BrokerAccount;
 import org.logdiff.analysis.diagnosis.compare.cluster.Witnesses;
-import org.logdiff.analysis.diagnosis.compare.coverage.LongOutages;
+import org.logdiff.analysis.diagnosis.compare.evidence.LongOutages;
 import org.logdiff.analysis.diagnosis.invariant.ForeignLogs;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.fetched.FetchedCluster;

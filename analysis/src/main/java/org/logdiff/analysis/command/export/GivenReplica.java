@@ -22,7 +22,7 @@ import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.start.CheckedLog;
-import org.logdiff.analysis.diagnosis.compare.coverage.LongOutages;
+import org.logdiff.analysis.diagnosis.compare.evidence.LongOutages;
 import org.logdiff.analysis.diagnosis.invariant.Contradiction;
 import org.logdiff.analysis.diagnosis.transaction.survey.CompletedTransactions;
 import org.logdiff.analysis.evidence.config.GivenConfig;
@@ -284,11 +284,12 @@ public final class GivenReplica implements Closeable {
     return compared.isEmpty() && hadLongOutage()
         ? Optional.of(
             new NotExamined(
-                null,
-                "whether the records include deleted keys or aborted records",
-                LongOutages.inWords(List.of(replica().nodeId().orElseThrow()))
-                    + ". Only the other replicas can tell: give the log dirs of all brokers",
-                false))
+                    null,
+                    "whether the records include deleted keys or aborted records",
+                    LongOutages.inWords(List.of(replica().nodeId().orElseThrow()))
+                        + ". Only the other replicas can tell: give the log dirs of all brokers",
+                    true)
+                .withCause(NotExamined.Cause.UNCHECKED_OUTAGE))
         : Optional.empty();
   }
 

@@ -29,6 +29,7 @@ import org.logdiff.format.privacy.Shown;
  * <tr><td>no directory, and the only replica, or the first to be elected</td><td>error</td></tr>
  * <tr><td>no directory, and it can be elected</td><td>undetermined</td></tr>
  * <tr><td>only the unfinished copy of a move between log dirs, and it can be elected</td><td>error</td></tr>
+ * <tr><td>a directory that was copied onto a new disk, and no other replica can be elected</td><td>undetermined</td></tr>
  * </table>
  */
 final class AssignedLogs {
@@ -84,6 +85,38 @@ final class AssignedLogs {
                 + absentLogDir(partition)
                     .map(id -> " (it was in the log dir with directory.id " + id + ")")
                     .orElse("")));
+  }
+
+  /**
+   * Judges a directory that the broker has never had on this disk. A controller elects the last
+   * known leader whatever that broker has in its log ({@code PartitionChangeBuilder}, Kafka 4.4.0).
+   */
+  Optional<Hazard> ofCopy(TopicPartition partition, LoadedLog log) {
+    Election roles = elections.roles(partition).orElseThrow();
+    if (own.hasRecoveryPoint(partition)
+        || absentLogDir(partition).isEmpty()
+        || elections.whyItCanLead(roles).isEmpty()
+        || !elections.eligible(roles).isEmpty()) {
+      return Optional.empty();
+    }
+    String source =
+        others.stream()
+            .filter(other ->
+                other
+                    .inUse(partition)
+                    .filter(directory ->
+                        PartitionCopy.of(view, directory, partition).logEndOffset()
+                            == log.logEndOffset())
+                    .isPresent())
+            .findFirst()
+            .map(other -> ", like that of " + other.name() + ", which had left the ISR")
+            .orElse("");
+    return Optional.of(
+        new Hazard(
+            Hazard.Cause.OLDER_THAN_METADATA,
+            log.directory(),
+            "this start makes a copy the leader: the replica was in the log dir with directory.id %s, and the log on this disk ends at offset %d%s"
+                .formatted(absentLogDir(partition).orElseThrow(), log.logEndOffset(), source)));
   }
 
   private boolean isEmptyInIsr(TopicPartition partition, Election roles) {

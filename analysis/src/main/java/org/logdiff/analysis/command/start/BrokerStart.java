@@ -739,6 +739,11 @@ final class BrokerStart {
       if (!isPartial && !served.containsKey(partition) && own.inUse(partition).isEmpty()) {
         absent.add(partition);
       }
+      if (!isReported.test(partition) && served.containsKey(partition)) {
+        assigned
+            .ofCopy(partition, served.get(partition).getFirst())
+            .ifPresent(found -> tell(found, partition.toString()));
+      }
       if (isReported.test(partition) || served.containsKey(partition) || isPartial) {
         continue;
       }

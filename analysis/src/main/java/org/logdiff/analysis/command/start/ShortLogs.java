@@ -194,7 +194,7 @@ final class ShortLogs {
         : Optional.empty();
   }
 
-  private List<Integer> eligible(Election last) {
+  List<Integer> eligible(Election last) {
     return Stream.concat(last.isr().stream(), last.elr().stream())
         .sorted()
         .filter(other -> other != node)

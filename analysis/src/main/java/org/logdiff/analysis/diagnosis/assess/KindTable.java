@@ -311,6 +311,8 @@ public record KindTable(
           SPLIT_TRANSACTION,
           HARMLESS_MARKER_LOSS,
           SCHEMAS_TOPIC_NOT_COMPACTED,
+          STATE_TOPIC_NOT_COMPACTED,
+          FOLLOWER_CANNOT_CATCH_UP,
           START_DISCARDS_DIRECTORY,
           VOTER_DISK_REPLACED ->
           new KindTable(

@@ -4,9 +4,11 @@ package org.logdiff.analysis.diagnosis.assess;
  * What is known of the records that one log lacks at its beginning.
  *
  * @param refusesDeleteRecords the topic is only compacted
+ * @param unequalSettings how the brokers' own settings differ; null if they do not
  */
-public record LogStartFacts(Retention retention, boolean refusesDeleteRecords) {
-  static final LogStartFacts NONE = new LogStartFacts(Retention.OTHER, false);
+public record LogStartFacts(
+    Retention retention, boolean refusesDeleteRecords, String unequalSettings) {
+  static final LogStartFacts NONE = new LogStartFacts(Retention.OTHER, false, null);
 
   public enum Retention {
     /** The records had expired under a lasting setting, which was then raised. */

@@ -365,8 +365,7 @@ final class PartitionCheckup {
       InternalPayloadCheck.of(target.source().partition().topic(), findings).ifPresent(checks::add);
     }
     ReplicaConfig last = configuration.last(findings.context().nodeId());
-    SchemasTopicCheck.of(target.source().partition().topic(), last, findings)
-        .ifPresent(checks::add);
+    checks.add(new CompactOnlyTopicCheck(findings, target.source().partition().topic(), last));
     if (last.isCompacted() && last.value(ConfigKey.CLEANUP_POLICY).isKnown()) {
       checks.add(new NullKeyCheck(findings, last.value(ConfigKey.CLEANUP_POLICY)));
     }

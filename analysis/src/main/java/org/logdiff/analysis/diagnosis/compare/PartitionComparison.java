@@ -12,7 +12,6 @@ import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.check.core.ComparedIndexCheck;
-import org.logdiff.analysis.diagnosis.compare.coverage.UncheckedOutages;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Diagnosis;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.OutcomeDecisions;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.RepeatedKeys;
@@ -25,14 +24,17 @@ import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.diagnosis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.diagnosis.compare.finding.ComparedCopies;
+import org.logdiff.analysis.diagnosis.compare.finding.ComparedEpochs;
 import org.logdiff.analysis.diagnosis.compare.finding.LostTransactions;
 import org.logdiff.analysis.diagnosis.compare.finding.MissingBeginnings;
 import org.logdiff.analysis.diagnosis.compare.finding.ObservationCheck;
 import org.logdiff.analysis.diagnosis.compare.finding.OpenQuestion;
 import org.logdiff.analysis.diagnosis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.diagnosis.compare.finding.PartitionFindings;
+import org.logdiff.analysis.diagnosis.compare.finding.SettingFindings;
 import org.logdiff.analysis.diagnosis.compare.finding.StatementCheck;
 import org.logdiff.analysis.diagnosis.compare.finding.TriedAnswers;
+import org.logdiff.analysis.diagnosis.compare.finding.UncheckedOutages;
 import org.logdiff.analysis.diagnosis.compare.finding.UnevenCompaction;
 import org.logdiff.analysis.diagnosis.compare.served.KeyDifferences;
 import org.logdiff.analysis.diagnosis.transaction.Outcomes;
@@ -94,7 +96,7 @@ public final class PartitionComparison implements AutoCloseable {
     MissingBeginnings beginnings = new MissingBeginnings(evidence.context(), draft.notExamined());
     if (!beginnings.dependOnKeys() && !needsKeys(draft)) {
       scan.releaseNotes();
-      addLogStarts(beginnings, draft);
+      addLastChecks(beginnings, draft);
       return draft;
     }
     if (!awaitsAnswer(draft)) {
@@ -111,15 +113,21 @@ public final class PartitionComparison implements AutoCloseable {
         new LostTransactions(evidence, scan.coordinator())
             .addedTo(draft.findings(), keys, request, walk));
     draft.setDifferingKeys(keys);
-    addLogStarts(beginnings, draft);
+    addLastChecks(beginnings, draft);
     tryAnswers(draft);
     scan.releaseKeys();
     return draft;
   }
 
-  private void addLogStarts(MissingBeginnings beginnings, PartitionDraft draft) throws IOException {
+  private void addLastChecks(MissingBeginnings beginnings, PartitionDraft draft)
+      throws IOException {
     beginnings.addTo(draft);
     draft.addNotes(UncheckedOutages.notes(evidence.context(), draft));
+    if (draft.findings().isEmpty()) {
+      draft.addNotes(ComparedEpochs.notes(evidence.context().replicas()));
+      draft.addNotes(SettingFindings.notes(evidence.context()));
+    }
+    draft.addFindings(SettingFindings.of(evidence.context()));
   }
 
   /** A broker finds records by its indexes, and also learns from them what was aborted. */

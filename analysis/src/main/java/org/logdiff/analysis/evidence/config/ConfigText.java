@@ -115,7 +115,7 @@ final class ConfigText {
             .removeIf(setting ->
                 !read.counts(scope, setting.getKey())
                     || (setting.getValue().equals("null")
-                        && !NodeFile.OF_FOLLOWER_READS.contains(setting.getKey()))));
+                        && !NodeFile.OF_FOLLOWERS.contains(setting.getKey()))));
     if (read.settings.isEmpty() && read.listing.partitions().isEmpty()) {
       throw new InvalidConfigException(
           "has no setting that logdiff uses, such as cleanup.policy=compact"
@@ -151,7 +151,7 @@ final class ConfigText {
     String name = name(property.group(1));
     return ConfigKey.named(name).isEmpty()
         && !NodeFile.NAMES.contains(name)
-        && !NodeFile.OF_FOLLOWER_READS.contains(name)
+        && !NodeFile.OF_FOLLOWERS.contains(name)
         && !CLUSTER_ID_NAMES.contains(name);
   }
 
@@ -273,7 +273,7 @@ final class ConfigText {
 
   /** Whether Kafka reads a name in that place. */
   private boolean counts(ConfigScope scope, String name) {
-    if (NodeFile.OF_FOLLOWER_READS.contains(name)) {
+    if (NodeFile.OF_FOLLOWERS.contains(name)) {
       return scope.level() != Level.TOPIC;
     }
     if (NodeFile.NAMES.contains(name)) {

@@ -350,7 +350,7 @@ public final class GivenConfig implements Serializable {
       }
       for (Map.Entry<String, String> setting : scope.getValue().entrySet()) {
         String name = setting.getKey();
-        if (NodeFile.NAMES.contains(name) || NodeFile.OF_FOLLOWER_READS.contains(name)) {
+        if (NodeFile.NAMES.contains(name) || NodeFile.OF_FOLLOWERS.contains(name)) {
           values.putIfAbsent(name, GivenValue.plain(setting.getValue()));
           continue;
         }
@@ -475,6 +475,15 @@ public final class GivenConfig implements Serializable {
         : settings.containsKey(common) ? Optional.of(common) : Optional.ofNullable(firstFile);
   }
 
+  boolean hasFilesThatDifferIn(ConfigKey key) {
+    return settings.keySet().stream()
+            .filter(scope -> scope.level() == Level.BROKER_FILE)
+            .map(file -> value(file, key, key.brokerNames()).map(ConfigValue::text))
+            .distinct()
+            .count()
+        > 1;
+  }
+
   /** Whether the file that stands for a node has the id of another node. */
   boolean isFileOfOtherNode(Optional<Integer> nodeId) {
     return nodeId.isPresent()
@@ -494,6 +503,15 @@ public final class GivenConfig implements Serializable {
     return nodeFiles().stream()
         .filter(file -> file.nodeId().isEmpty() || file.nodeId().equals(nodeId))
         .max(Comparator.comparing(file -> file.nodeId().isPresent()));
+  }
+
+  /** A broker's {@code replica.fetch.max.bytes}, by the file that stands for it. */
+  public long fetchMaxBytes(Optional<Integer> nodeId) {
+    return fileOf(nodeId)
+        .flatMap(file -> new NodeFile(settings.get(file)).known(FetchFit.FETCH_MAX_BYTES))
+        .filter(text -> text.matches("\\d{1,10}"))
+        .map(Long::parseLong)
+        .orElse(FetchFit.DEFAULT_FETCH_MAX_BYTES);
   }
 
   /** The brokers' known values of {@code replica.selector.class}, with "" for none. */

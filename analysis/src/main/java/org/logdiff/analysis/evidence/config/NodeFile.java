@@ -42,7 +42,8 @@ public final class NodeFile {
           LOG_DIR);
 
   /** The settings that decide whether consumers fetch from followers. */
-  public static final Set<String> OF_FOLLOWER_READS = Set.of(RACK, REPLICA_SELECTOR);
+  public static final Set<String> OF_FOLLOWERS =
+      Set.of(RACK, REPLICA_SELECTOR, FetchFit.FETCH_MAX_BYTES);
 
   /** What a template, a shell or one of Kafka's config providers replaces before the start. */
   private static final Pattern PLACEHOLDER = Pattern.compile("[$<{]|%\\w+%|\\[hidden]");

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.logdiff.analysis.evidence.config.ConfigScope.Level;
 import org.logdiff.analysis.evidence.config.ConfigValue.Certainty;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
@@ -235,6 +236,48 @@ public final class TopicConfiguration {
                 .fileOf(node)
                 .map(file -> ConfigValue.of(key, key.defaultText(), ConfigOrigin.DEFAULT)))
         .filter(value -> value.origin() == ConfigOrigin.REPORTED || !given.isFileOfOtherNode(node));
+  }
+
+  /**
+   * Whether a broker's value rests on the file of another broker, because its own was not given.
+   */
+  public boolean isOfOtherBrokersFile(ConfigKey key, Optional<Integer> nodeId) {
+    return isOfBrokerFile(key, nodeId) && given.isFileOfOtherNode(nodeId);
+  }
+
+  private boolean isOfBrokerFile(ConfigKey key, Optional<Integer> nodeId) {
+    ConfigOrigin origin = last(nodeId).value(key).origin();
+    return (origin == ConfigOrigin.GIVEN || origin == ConfigOrigin.DEFAULT)
+        && given.fileOf(nodeId).isPresent()
+        && statedForTopic(key).isEmpty()
+        && statedForBrokers(key).isEmpty()
+        && described(key).isEmpty();
+  }
+
+  /** Whether the brokers' files disagree on a key, so that none can stand in for another. */
+  public boolean doFilesDifferIn(ConfigKey key) {
+    return given.hasFilesThatDifferIn(key);
+  }
+
+  /**
+   * Whether a broker's file takes compaction from a topic that this broker has compacted, and that
+   * never had a policy of its own.
+   */
+  public boolean losesCompaction(Optional<Integer> nodeId) {
+    return wasCleaned
+        && isKnownSinceCreation()
+        && !wasEverSet(ConfigKey.CLEANUP_POLICY, _ -> true)
+        && isOfBrokerFile(ConfigKey.CLEANUP_POLICY, nodeId)
+        && !wasSetToCompact(nodeId)
+        && !last(nodeId).isCompacted();
+  }
+
+  /** Whether the topic itself was ever given a value, however briefly. */
+  public boolean wasEverSet(ConfigKey key, Predicate<String> toValue) {
+    return ofTopic.stream()
+        .filter(change -> key.topicNames().contains(change.name()))
+        .flatMap(change -> change.value().stream())
+        .anyMatch(toValue);
   }
 
   /**

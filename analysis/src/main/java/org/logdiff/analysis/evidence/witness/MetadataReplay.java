@@ -22,8 +22,6 @@ import org.logdiff.format.layout.LogFile;
 import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.format.message.InternalTopic;
-import org.logdiff.format.message.MessageReading;
-import org.logdiff.format.message.MessageValue;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -248,18 +246,11 @@ final class MetadataReplay implements RecordVisitor {
 
   private void takeController(MetadataRecordType type, RecordCursor record) {
     Bytes value = Bytes.copyOf(record.array(), record.valueAt(), record.valueLength());
-    if (InternalTopic.CLUSTER_METADATA
-                .read(Optional.empty(), Optional.of(value))
-                .value()
-                .orElse(null)
-            instanceof MessageReading.Read read
-        && read.fields().field("controllerId").orElse(null) instanceof MessageValue.Whole id) {
-      if (type == MetadataRecordType.REGISTER_CONTROLLER_RECORD) {
-        controllers.add((int) id.value());
-      } else {
-        controllers.remove((int) id.value());
-      }
-    }
+    InternalTopic.controllerIdIn(value)
+        .ifPresent(
+            type == MetadataRecordType.REGISTER_CONTROLLER_RECORD
+                ? controllers::add
+                : controllers::remove);
   }
 
   Set<Integer> controllers() {

@@ -1,5 +1,6 @@
 package org.logdiff.analysis.evidence.words;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -46,6 +47,11 @@ public final class Times {
     for (int at = end - 1, rest = number; rest > 0; at--, rest /= 10) {
       text.setCharAt(at, (char) ('0' + rest % 10));
     }
+  }
+
+  /** Whether a timestamp is of 1970, as one is that counts seconds instead of milliseconds. */
+  public static boolean isNearEpoch(long ms) {
+    return ms >= 0 && ms < Duration.ofDays(365).toMillis();
   }
 
   /** To the second, as in {@code 2026-11-30 21:41:21 UTC}. */

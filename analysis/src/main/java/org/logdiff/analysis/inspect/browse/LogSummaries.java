@@ -20,6 +20,7 @@ import org.logdiff.format.batch.ControlRecord;
 import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
+import org.logdiff.format.batch.RecordHeader;
 
 /** Adds up the items of an inspection for each segment, partition and topic. */
 public final class LogSummaries {
@@ -77,7 +78,8 @@ public final class LogSummaries {
     long all = 0;
     long below = 0;
     while (records.next()) {
-      current.addRecord(records.timestamp(), records.keyLength(), records.valueLength());
+      current.addRecord(
+          records.timestamp(), records.keyLength(), records.valueLength(), records.headersLength());
       all++;
       below += records.offset() < logStart.orElse(0) ? 1 : 0;
     }
@@ -152,7 +154,8 @@ public final class LogSummaries {
       current.addRecord(
           record.timestamp(),
           record.key().map(Bytes::length).orElse(-1),
-          record.value().map(Bytes::length).orElse(-1));
+          record.value().map(Bytes::length).orElse(-1),
+          record.headers().stream().mapToInt(RecordHeader::storedBytes).sum());
       return;
     }
     current.addTime(record.timestamp());

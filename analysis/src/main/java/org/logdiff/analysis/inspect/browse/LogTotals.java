@@ -17,6 +17,7 @@ public final class LogTotals {
   private final LongSummaryStatistics timestamps = new LongSummaryStatistics();
   private final LongSummaryStatistics batchBytes = new LongSummaryStatistics();
   private final LongSummaryStatistics valueBytes = new LongSummaryStatistics();
+  private final LongSummaryStatistics headerBytes = new LongSummaryStatistics();
   private final SortedMap<String, Long> batchesByCodec = new TreeMap<>();
   private final Set<Long> producers = new HashSet<>();
   private final Map<Count, Long> counts = new EnumMap<>(Count.class);
@@ -56,8 +57,9 @@ public final class LogTotals {
   }
 
   /** A record that is no control record; a length is -1 for null. */
-  void addRecord(long timestampMs, int keyLength, int valueLength) {
+  void addRecord(long timestampMs, int keyLength, int valueLength, int headersLength) {
     records++;
+    headerBytes.accept(headersLength);
     keyBytes += Math.max(0, keyLength);
     if (valueLength >= 0) {
       valueBytes.accept(valueLength);
@@ -82,6 +84,7 @@ public final class LogTotals {
     timestamps.combine(other.timestamps);
     batchBytes.combine(other.batchBytes);
     valueBytes.combine(other.valueBytes);
+    headerBytes.combine(other.headerBytes);
     other.batchesByCodec.forEach(
         (codec, batches) -> batchesByCodec.merge(codec, batches, Long::sum));
     producers.addAll(other.producers);
@@ -108,6 +111,11 @@ public final class LogTotals {
   /** Uncompressed, as {@link #keyBytes}. */
   public LongSummaryStatistics valueBytes() {
     return valueBytes;
+  }
+
+  /** By record, uncompressed, and with the lengths of their keys and values. */
+  public LongSummaryStatistics headerBytes() {
+    return headerBytes;
   }
 
   public long keyBytes() {

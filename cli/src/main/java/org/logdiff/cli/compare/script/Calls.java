@@ -28,6 +28,8 @@ record Calls(Plan plan, KeyFacts facts, GivenInputs inputs) {
   /** The operator must have done these. The last comparison accepts a replaced marker, say. */
   private static final Set<ActionType> CONFIRMED_NOTES =
       Set.of(
+          Note.EQUALIZE_RETENTION,
+          Note.RAISE_SEGMENT_BYTES,
           Note.CHECK_LATER_MARKER,
           Note.RELEASE_CONSUMERS,
           Note.HOLD_PRODUCER,

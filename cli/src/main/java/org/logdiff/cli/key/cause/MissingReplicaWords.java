@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.command.key.KeyDiagnosis;
 import org.logdiff.analysis.command.key.StoredKey;
 import org.logdiff.analysis.command.key.TopicFacts;
-import org.logdiff.analysis.diagnosis.compare.coverage.LongOutages;
+import org.logdiff.analysis.diagnosis.compare.evidence.LongOutages;
 import org.logdiff.format.privacy.Shown;
 
 /** What an answer about a key cannot say, because a replica was not given. */

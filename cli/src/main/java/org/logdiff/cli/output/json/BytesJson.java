@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonRawValue;
 import java.util.Base64;
 import java.util.Optional;
 import org.logdiff.cli.output.key.KeyDigest;
+import org.logdiff.cli.output.key.ListingDigest;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
 
@@ -50,7 +51,7 @@ public record BytesJson(
     Optional<String> text = shown ? WellFormedText.of(content) : Optional.empty();
     return new BytesJson(
         content.length(),
-        KeyDigest.of(content),
+        shown ? KeyDigest.of(content) : ListingDigest.of(content),
         text.orElse(null),
         shown && text.isEmpty() ? Base64.getEncoder().encodeToString(content.toArray()) : null,
         decoded,

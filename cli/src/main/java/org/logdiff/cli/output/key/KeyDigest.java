@@ -7,8 +7,8 @@ import java.util.HexFormat;
 import org.logdiff.format.Bytes;
 
 /**
- * What stands for a key in {@code inspect} and in what a user types. Anyone who has the key can
- * compute it, so it does not protect a key that can be guessed.
+ * What stands for a key that is shown, and in what a user types. Anyone who has the key can compute
+ * it, so it does not protect a key that can be guessed.
  */
 public final class KeyDigest {
   /** What a digest begins with. */
@@ -24,11 +24,6 @@ public final class KeyDigest {
   /** {@value #ALGORITHM} and 64 hexadecimal digits. */
   public static String of(Bytes key) {
     return ALGORITHM + HexFormat.of().formatHex(hash(key));
-  }
-
-  /** The beginning of that, with an even number of digits. */
-  public static String of(Bytes key, int digits) {
-    return ALGORITHM + HexFormat.of().formatHex(hash(key), 0, digits / 2);
   }
 
   /** {@value #HASH_BYTES} bytes. */
@@ -49,6 +44,11 @@ public final class KeyDigest {
     } catch (DigestException e) {
       throw new IllegalArgumentException(e); // too small an array
     }
+  }
+
+  static void hash(byte[] salt, byte[] array, int at, int length, byte[] hash) {
+    SHA_256.get().update(salt);
+    hash(array, at, length, hash);
   }
 
   private static MessageDigest newDigest() {

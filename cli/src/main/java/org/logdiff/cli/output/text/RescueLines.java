@@ -98,7 +98,7 @@ public final class RescueLines {
   }
 
   public void notes(List<NotExamined> notes) throws IOException {
-    new NotExaminedSection(page, "records may be missing").renderBelow(joined(notes));
+    new NotExaminedSection(page, "records may be missing or surplus").renderBelow(joined(notes));
   }
 
   /** Notes that differ only in their subject, such as the log dirs without a replica, are one. */

@@ -1,16 +1,13 @@
 package org.logdiff.cli.output.text;
 
 import java.util.Optional;
-import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.decode.DecodedField;
-import org.logdiff.cli.output.key.KeyDigest;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
 
 /** Keys and values in a phrase: escaped, and cut at a stated width. */
 public final class ShownBytes {
-  private static final int HASH_DIGITS = 16;
 
   private static final int MESSAGE_FACTOR = 16;
 
@@ -23,11 +20,6 @@ public final class ShownBytes {
   public ShownBytes(Printable printable, int cut) {
     this.printable = printable;
     this.cut = cut;
-  }
-
-  /** Size and hash. */
-  public String hidden(Bytes bytes) {
-    return Figures.count(bytes.length(), "byte") + " " + KeyDigest.of(bytes, HASH_DIGITS) + "...";
   }
 
   /** In quotes, with the size if some of it is cut off. */

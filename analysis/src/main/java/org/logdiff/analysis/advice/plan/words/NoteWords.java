@@ -90,7 +90,7 @@ record NoteWords(Subject subject) {
                   "See what is set now.",
                   KafkaTools.WITH_VARIABLES.describeConfig(subject.topicNames()))
               .say(
-                  "Set retention.ms, retention.bytes and cleanup.policy back with kafka-configs.sh, through another broker or with --bootstrap-controller.")
+                  "Set retention.ms, retention.bytes and cleanup.policy back with kafka-configs.sh, through another broker or with --bootstrap-controller. If only this broker has the setting, correct its properties file or its dynamic setting instead.")
               .say(
                   "If no other node runs, put log.initial.task.delay.ms=3600000 (Kafka 3.8 or later) into the broker's properties for this one start. That leaves an hour to change the settings before the first retention check. The simulation does not consider that delay, so give it the fingerprint of this finding with --known for this one start.")
               .say("If the deletion is intended, give the finding's fingerprint to --known.")
@@ -213,6 +213,9 @@ record NoteWords(Subject subject) {
               "The cleaner removes them with its next pass. logdiff export reads them.");
       case AVOID_ELECTIONS -> new BeginningWords(subject).avoidElections();
       case CONFIRM_LOG_STARTS -> new BeginningWords(subject).confirm();
+      case EQUALIZE_RETENTION -> new SettingWords(subject).equalizeRetention();
+      case RAISE_SEGMENT_BYTES -> new SettingWords(subject).raiseSegmentBytes();
+      case COMPACT_STATE_TOPIC -> new SettingWords(subject).compactStateTopic();
       case EXPORT_BEGINNING -> new BeginningWords(subject).export();
       case EXPORT_UNCOMPACTED_RECORDS ->
           new AdviceBuilder(

@@ -3,7 +3,9 @@ package org.logdiff.analysis.diagnosis.check.account;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.UnequalRetention;
 import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.ConfigOrigin;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
@@ -40,11 +42,12 @@ public final class CompactedLogStart {
 
   private static boolean wasOnlyCompacted(
       Replica replica, TopicConfiguration topic, boolean needsProof) {
-    return topic.history(ConfigKey.CLEANUP_POLICY, replica.nodeId()).stream()
-        .allMatch(policy ->
-            policy.value().asPolicies().contains("compact")
-                && !policy.value().asPolicies().contains("delete")
-                && (!needsProof || (policy.value().isKnown() && topic.isKnownSinceCreation())));
+    return !topic.wasEverSet(ConfigKey.CLEANUP_POLICY, policies -> policies.contains("delete"))
+        && topic.history(ConfigKey.CLEANUP_POLICY, replica.nodeId()).stream()
+            .allMatch(policy ->
+                policy.value().asPolicies().contains("compact")
+                    && !policy.value().asPolicies().contains("delete")
+                    && (!needsProof || (policy.value().isKnown() && topic.isKnownSinceCreation())));
   }
 
   /**
@@ -77,7 +80,7 @@ public final class CompactedLogStart {
    *
    * @param sign a clause that says why retention has not deleted them
    */
-  public record Loss(OffsetRange offsets, String sign) {}
+  public record Loss(OffsetRange offsets, String sign, Optional<UnequalRetention> unequal) {}
 
   /** Empty if some replica starts at offset 0, or if retention can explain the lowest log start. */
   public static Optional<Loss> onAll(List<Replica> replicas, TopicConfiguration topic) {
@@ -95,37 +98,62 @@ public final class CompactedLogStart {
             new Loss(
                 new OffsetRange(replica.fetched().isPresent() ? 0 : epochsFrom, start - 1),
                 "the leader epochs of %s reach back to offset %d, and retention would have trimmed them"
-                    .formatted(replica.name(), epochsFrom)));
+                    .formatted(replica.name(), epochsFrom),
+                Optional.empty()));
       }
-      if (start > 0 && wasOnlyCompacted(replica, topic, true)) {
+      Optional<UnequalRetention> unequal =
+          replicas.stream()
+              .flatMap(each -> UnequalRetention.of(topic, each.nodeId(), replica.nodeId()).stream())
+              .findFirst();
+      if (start == 0 || !wasOnlyCompacted(replica, topic, unequal.isEmpty())) {
+        continue;
+      }
+      OffsetRange lost = new OffsetRange(0, start - 1);
+      if (unequal.isEmpty() && !isPolicyOfBrokers(replica, topic)) {
         return Optional.of(
             new Loss(
-                new OffsetRange(0, start - 1),
-                "the topic has had cleanup.policy=compact since it was created"));
+                lost, "the topic has had cleanup.policy=compact since it was created", unequal));
+      }
+      List<Optional<Integer>> nodeIds = replicas.stream().map(Replica::nodeId).toList();
+      if (unequal.filter(each -> !each.isOfMajority(topic, nodeIds)).isPresent()) {
+        return Optional.of(new Loss(lost, unequal.get().inWords(), unequal));
       }
     }
     return Optional.empty();
   }
 
+  /** No record shows what a broker's properties file said earlier. */
+  private static boolean isPolicyOfBrokers(Replica replica, TopicConfiguration topic) {
+    return topic.statedForTopic(ConfigKey.CLEANUP_POLICY).isEmpty()
+        && topic.history(ConfigKey.CLEANUP_POLICY, replica.nodeId()).stream()
+            .map(policy -> policy.value().origin())
+            .anyMatch(origin -> origin == ConfigOrigin.GIVEN || origin == ConfigOrigin.REPORTED);
+  }
+
   /**
-   * For fetched replicas in which {@link #onAll} finds no loss, although they all lack the first
-   * offsets. The note leaves the verdict alone, because a topic that once had retention looks the
-   * same for the rest of its life.
+   * For replicas in which {@link #onAll} finds no loss, although they all lack the first offsets,
+   * because they were fetched or have their policy from the brokers. The note leaves the verdict
+   * alone, because a topic that once had retention looks the same for the rest of its life.
    */
-  public static Optional<NotExamined> unseenByFetch(
-      List<Replica> replicas, TopicConfiguration topic) {
+  public static Optional<NotExamined> unproven(List<Replica> replicas, TopicConfiguration topic) {
     long start = replicas.stream().mapToLong(Replica::logStartOffset).min().orElse(0);
     if (start == 0
         || !isOnlyCompacted(topic)
         || !replicas.stream()
-            .allMatch(each -> each.fetched().isPresent() && wasOnlyCompacted(each, topic, false))) {
+            .allMatch(each ->
+                each.fetched().isPresent()
+                    ? wasOnlyCompacted(each, topic, false)
+                    : wasOnlyCompacted(each, topic, true) && isPolicyOfBrokers(each, topic))) {
       return Optional.empty();
     }
     return Optional.of(
         new NotExamined(
                 null,
                 "offsets 0 to " + (start - 1),
-                "no replica has them, although compaction never removes the first segment. Either the topic once had retention, or files were lost. A fetch cannot tell which, so compare the log dirs",
+                "no replica has them, although compaction never removes the first segment. Either the topic once had retention, or files were lost. "
+                    + (replicas.getFirst().fetched().isPresent()
+                        ? "A fetch cannot tell which, so compare the log dirs"
+                        : "Ask whether a broker ever ran without log.cleanup.policy=compact"),
                 false)
             .withCause(NotExamined.Cause.UNSEEN_BEGINNING));
   }

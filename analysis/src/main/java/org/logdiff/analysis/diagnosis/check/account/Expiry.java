@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.UnequalRetention;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
@@ -22,6 +23,8 @@ import org.logdiff.format.message.InternalTopic;
  *
  * <table>
  * <caption>Rows; the first that applies</caption>
+ * <tr><td>this broker's settings delete them, and those of another replica's broker do not</td><td>in doubt</td></tr>
+ * <tr><td>the settings in force delete them only because their timestamps are from around 1970</td><td>in doubt</td></tr>
  * <tr><td>the settings in force delete them, but were set shortly before, when the first segment was already written, and the earlier ones would not</td><td>in doubt</td></tr>
  * <tr><td>the settings in force delete them, nothing shows when they were set, and they would have deleted the first segment much earlier, or they purge the topic</td><td>in doubt</td></tr>
  * <tr><td>the settings in force delete them</td><td>discarded</td></tr>
@@ -84,6 +87,10 @@ final class Expiry implements RetentionRule.Segments {
     TopicConfiguration topic = evidence.config();
     ReplicaConfig now = topic.last(evidence.nodeId());
     int expired = expired(now, atMs);
+    Optional<String> mistake = expired >= count ? mistakeIn(now, count, atMs) : Optional.empty();
+    if (mistake.isPresent()) {
+      return new Judgement(Reason.RETENTION_LOWERED, "they expire only because " + mistake.get());
+    }
     for (long changeMs : recentChanges().descendingSet()) {
       ReplicaConfig before = topic.at(evidence.nodeId(), changeMs - 1);
       int expiredBefore = expired(before, atMs);
@@ -124,6 +131,52 @@ final class Expiry implements RetentionRule.Segments {
             + (KEYS.stream().allMatch(key -> now.value(key).isKnown())
                 ? "a lower retention setting or DeleteRecords removed them"
                 : "DeleteRecords or another retention setting removed them (give the settings of the topic and the broker with --config)"));
+  }
+
+  /** A setting that only this broker has, or a producer's timestamps in seconds. */
+  private Optional<String> mistakeIn(ReplicaConfig now, int count, long atMs) throws IOException {
+    for (int other : otherBrokers()) {
+      Optional<UnequalRetention> unequal =
+          UnequalRetention.of(evidence.config(), evidence.nodeId(), Optional.of(other));
+      // Equal limits of size can leave one segment between two logs.
+      if (unequal.isPresent()
+          && expired(unequal.get().other(), atMs)
+                  + (unequal.get().keys().equals(List.of(ConfigKey.RETENTION_BYTES)) ? 1 : 0)
+              < Math.min(
+                  count,
+                  unequal.get().beyondRollingChange().expired(this, 0, logEndOffset, atMs))) {
+        return unequal.map(UnequalRetention::inWords);
+      }
+    }
+    if (evidence.config().losesCompaction(evidence.nodeId())) {
+      return Optional.of(
+          "the properties file gives the topic cleanup.policy=delete, although cleaner-offset-checkpoint shows that it was compacted");
+    }
+    RetentionRule rule = RetentionRule.of(now);
+    for (int segment = 0; segment < count; segment++) {
+      long largestMs = largestTimestampMs(segment);
+      long writtenMs = segments.get(segment).log().entry().lastModifiedMs();
+      if (Times.isNearEpoch(largestMs)
+          && rule.isOld(largestMs, atMs)
+          && !Times.isNearEpoch(writtenMs)) {
+        return Optional.of(
+            "their timestamps are from "
+                + Times.readable(largestMs)
+                + ". A producer may have given seconds instead of milliseconds");
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The partition's replicas, or without the metadata, the brokers whose files were given. */
+  private List<Integer> otherBrokers() {
+    List<Integer> assigned = evidence.metadata().replicas(evidence.partition());
+    return !assigned.isEmpty()
+        ? assigned
+        : evidence.config().given().nodeFiles().stream()
+            .filter(file -> file.isBroker() || file.isOfZooKeeperMode())
+            .flatMap(file -> file.nodeId().stream())
+            .toList();
   }
 
   /** On ZooKeeper and for a broker's properties file, only the log can show a change. */

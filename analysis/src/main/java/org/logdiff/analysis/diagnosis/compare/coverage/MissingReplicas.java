@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.diagnosis.compare.evidence.LongOutages;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.analysis.evidence.replica.request.GivenBrokers;
 import org.logdiff.analysis.report.Coverage;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
+import org.logdiff.analysis.diagnosis.compare.evidence.LongOutages;
 import org.logdiff.analysis.evidence.config.OperatorStatement;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;

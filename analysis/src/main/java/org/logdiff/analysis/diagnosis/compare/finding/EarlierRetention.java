@@ -205,7 +205,7 @@ final class EarlierRetention {
    * so there the settings say where that one has ended at the latest ({@code
    * LogSegment.shouldRoll}).
    */
-  private long endOfFirstSegmentMs(ReplicaConfig config) throws IOException {
+  long endOfFirstSegmentMs(ReplicaConfig config) throws IOException {
     int segment = holder.segmentOf(holder.logStartOffset());
     Batches batches = new Batches(holder, holder.logStartOffset());
     SegmentCursor batch = batches.next();

@@ -6,12 +6,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.PartitionRoles;
 import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.UnequalRetention;
 import org.logdiff.analysis.diagnosis.compare.evidence.Leadership;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.brokerlog.BrokerLogs;
 import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.walk.Batches;
@@ -61,6 +66,7 @@ final class LogStarts {
       RetentionOfStart retention,
       long atMs,
       Optional<EarlierRetention.Settings> earlier,
+      Optional<UnequalRetention> unequal,
       Proof proof,
       List<String> assumptions) {}
 
@@ -174,7 +180,8 @@ final class LogStarts {
   }
 
   private RetentionOfStart retentionOf(Replica replica) {
-    return new RetentionOfStart(replica, context.cluster().configuration(), Optional.empty());
+    return new RetentionOfStart(
+        replica, context.cluster().configuration().last(replica.nodeId()), Optional.empty());
   }
 
   /**
@@ -206,11 +213,46 @@ final class LogStarts {
     return Optional.empty();
   }
 
+  /** Row "unequal settings": a broker's own settings do not excuse what the others keep. */
+  private Optional<UnequalRetention> unequalRetention(Replica replica, Replica holder)
+      throws IOException {
+    TopicConfiguration topic = context.cluster().configuration();
+    Optional<UnequalRetention> unequal =
+        UnequalRetention.of(topic, replica.nodeId(), holder.nodeId());
+    if (unequal.isEmpty() || mayLackFiles(replica)) {
+      return Optional.empty();
+    }
+    RetentionRule rule = unequal.get().beyondRollingChange();
+    long atMs =
+        Math.max(
+            Objects.requireNonNullElse(placement.asOfMs(), 0L), retentionOf(replica).seenAtMs());
+    long firstEndedMs =
+        new EarlierRetention(replica, holder, topic, Long.MAX_VALUE)
+            .endOfFirstSegmentMs(unequal.get().other());
+    // Retention by size deletes whole segments, so even equal limits leave one segment between
+    // logs.
+    long firstBytes =
+        holder.fetched().isPresent()
+            ? unequal.get().other().longValue(ConfigKey.SEGMENT_BYTES)
+            : holder.segments().getFirst().originalBytes();
+    long laterBytes = holder.originalBytes() - firstBytes;
+    return unequal.filter(each ->
+        !each.other().isDeleted()
+            || rule.isOld(firstEndedMs, atMs)
+            || (rule.retentionBytes() >= 0
+                && laterBytes > replica.originalBytes()
+                && laterBytes >= rule.retentionBytes()));
+  }
+
   private Optional<Gap> judge(Replica replica, Replica holder, OffsetRange offsets)
       throws IOException {
+    TopicConfiguration topic = context.cluster().configuration();
+    Optional<UnequalRetention> unequal = unequalRetention(replica, holder);
     RetentionOfStart retention =
         new RetentionOfStart(
-            replica, context.cluster().configuration(), earlyDeletion(replica, holder, offsets));
+            replica,
+            unequal.map(UnequalRetention::other).orElse(topic.last(replica.nodeId())),
+            earlyDeletion(replica, holder, offsets));
     if (retention.isExplainedBySize()) { // size limit kept
       return Optional.empty();
     }
@@ -224,10 +266,12 @@ final class LogStarts {
     boolean hasRecords = newestMs >= 0;
     long clusterMs = Objects.requireNonNullElse(placement.asOfMs(), 0L);
     // An assumed retention raises no alarm, but it does not prove that the records had expired.
+    boolean isAssumed =
+        retention.assumedSettings().isPresent()
+            || (hasRecords && goesByOtherFile(replica, holder, newestMs));
     Optional<Gap> ifExpired =
-        retention
-            .assumedSettings()
-            .filter(_ -> hasRecords)
+        Optional.of(replica)
+            .filter(_ -> isAssumed && hasRecords)
             .map(_ ->
                 new Gap(
                     replica,
@@ -236,6 +280,7 @@ final class LogStarts {
                     offsets.first(),
                     retention,
                     clusterMs,
+                    Optional.empty(),
                     Optional.empty(),
                     Proof.NONE,
                     List.of()));
@@ -246,7 +291,8 @@ final class LogStarts {
     }
     EarlierRetention history =
         new EarlierRetention(replica, holder, context.cluster().configuration(), newestMs);
-    Optional<EarlierRetention.Settings> earlier = history.find();
+    Optional<EarlierRetention.Settings> earlier =
+        unequal.isPresent() ? Optional.empty() : history.find();
     // A change of settings dates the deletion. The time of a file may only be that of its last
     // copy.
     long atMs = earlier.isPresent() ? clusterMs : Math.max(clusterMs, retention.seenAtMs());
@@ -254,7 +300,10 @@ final class LogStarts {
       return ifExpired;
     }
     boolean hasSign =
-        earlier.isPresent() || mayLackFiles(replica) || retention.earlyDeletion().isPresent();
+        unequal.isPresent()
+            || earlier.isPresent()
+            || mayLackFiles(replica)
+            || retention.earlyDeletion().isPresent();
     if (!hasSign
         && (mayHaveShrunk(replica, holder, retention)
             || looksLikeDeleteRecords(replica, holder, retention))) {
@@ -262,6 +311,12 @@ final class LogStarts {
       return Optional.empty();
     }
     List<String> assumptions = doubts(replica, holder, retention, earlier);
+    if (unequal.isPresent()
+        && unequal
+            .get()
+            .isOfMajority(topic, context.replicas().stream().map(Replica::nodeId).toList())) {
+      assumptions.add("the settings of " + holder.name() + " are the intended ones");
+    }
     boolean isUnknown =
         !hasSign && (retention.assumedSettings().isPresent() || retention.isSizeLimitUnknown());
     Proof proof = assumptions.isEmpty() && !isUnknown ? Proof.PROVEN : Proof.OPEN;
@@ -292,11 +347,21 @@ final class LogStarts {
                 retention,
                 atMs,
                 earlier,
+                unequal,
                 proof,
                 assumptions));
       }
     }
     return Optional.empty();
+  }
+
+  /** Whether the holder keeps the records far longer than the only given file would let it. */
+  private boolean goesByOtherFile(Replica replica, Replica holder, long newestMs)
+      throws IOException {
+    TopicConfiguration topic = context.cluster().configuration();
+    return Stream.of(ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS)
+            .anyMatch(key -> topic.isOfOtherBrokersFile(key, holder.nodeId()))
+        && !new EarlierRetention(replica, holder, topic, newestMs).isOneCheckApart();
   }
 
   /** An unknown retention.ms explains one retention check, and no more. */

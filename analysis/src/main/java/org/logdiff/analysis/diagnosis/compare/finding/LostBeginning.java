@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LogStartFacts;
 import org.logdiff.analysis.diagnosis.check.account.CompactedLogStart;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.UnequalRetention;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -36,7 +37,7 @@ final class LostBeginning {
     Optional<CompactedLogStart.Loss> loss =
         CompactedLogStart.onAll(replicas, context.cluster().configuration());
     if (loss.isEmpty()) {
-      CompactedLogStart.unseenByFetch(replicas, context.cluster().configuration())
+      CompactedLogStart.unproven(replicas, context.cluster().configuration())
           .ifPresent(note -> draft.addNotes(List.of(note)));
       return;
     }
@@ -70,14 +71,24 @@ final class LostBeginning {
             context.fingerprint(kind, null, start),
             null,
             "all replicas lack %s, although the topic is only compacted. Keys that were last written below offset %d may be lost%s"
-                .formatted(Offsets.named(offsets), start, leftovers(context.replicas(), offsets)))
+                .formatted(
+                    Offsets.named(offsets),
+                    start,
+                    loss.unequal()
+                            .map(each -> ". The brokers' settings differ: " + each.inWords())
+                            .orElse("")
+                        + leftovers(context.replicas(), offsets)))
         .confidence(Confidence.INFERRED)
         .among(offsets.first(), List.of(offsets))
         .reasoning(steps)
         .assumptions(List.of("the first segments were not left out of every copy"))
         .detail(
-            FindingDetail.of(
-                it -> it.logStart = new LogStartFacts(LogStartFacts.Retention.OTHER, true)))
+            FindingDetail.of(it ->
+                it.logStart =
+                    new LogStartFacts(
+                        LogStartFacts.Retention.OTHER,
+                        true,
+                        loss.unequal().map(UnequalRetention::inWords).orElse(null))))
         .exhibits(
             new Exhibits()
                 .absence(context.replicas().get(0), offsets.last(), "the first batch")

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LogStartFacts;
 import org.logdiff.analysis.diagnosis.check.account.CompactedLogStart;
+import org.logdiff.analysis.diagnosis.cleaner.obstacle.UnequalRetention;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.finding.LogStarts.Gap;
@@ -151,7 +152,10 @@ public final class MissingBeginnings {
             Confidence.DERIVED,
             "with "
                 + gap.retention().presentSettings()
-                + ", no broker deletes all of these records yet",
+                + (gap.unequal().isPresent()
+                    ? ", " + gap.holder().name() + " does not delete"
+                    : ", no broker deletes")
+                + " all of these records yet",
             "5.5"));
     gap.earlier()
         .ifPresent(settings ->
@@ -207,6 +211,9 @@ public final class MissingBeginnings {
   }
 
   private static String cause(Gap gap) {
+    if (gap.unequal().isPresent()) {
+      return "The brokers' settings differ: " + gap.unequal().get().inWords();
+    }
     if (gap.retention().earlyDeletion().isPresent() && gap.proof() != Proof.EXPIRED) {
       LogLine line = gap.retention().earlyDeletion().get();
       return "Its retention deleted them although they were younger than retention.ms=%d (%s)"
@@ -233,6 +240,7 @@ public final class MissingBeginnings {
             : gap.proof() == Proof.WITHOUT_HISTORY
                 ? LogStartFacts.Retention.MAY_BE_RAISED
                 : LogStartFacts.Retention.OTHER,
-        gap.retention().refusesDeleteRecords());
+        gap.retention().refusesDeleteRecords(),
+        gap.unequal().map(UnequalRetention::inWords).orElse(null));
   }
 }

@@ -10,7 +10,6 @@ import org.logdiff.analysis.diagnosis.cleaner.obstacle.RetentionRule;
 import org.logdiff.analysis.evidence.brokerlog.LogLine;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
-import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.format.layout.PartitionDirectory;
 
@@ -30,10 +29,13 @@ final class RetentionOfStart {
   /** The line in which the broker has deleted a segment before its records were that old. */
   private final Optional<LogLine> earlyDeletion;
 
-  RetentionOfStart(Replica replica, TopicConfiguration topic, Optional<LogLine> earlyDeletion) {
+  /**
+   * @param now the replica's settings, or those of a broker that keeps more
+   */
+  RetentionOfStart(Replica replica, ReplicaConfig now, Optional<LogLine> earlyDeletion) {
     this.replica = replica;
     this.earlyDeletion = earlyDeletion;
-    now = topic.last(replica.nodeId());
+    this.now = now;
     RetentionRule set = RetentionRule.of(now);
     rule =
         goesByLine()

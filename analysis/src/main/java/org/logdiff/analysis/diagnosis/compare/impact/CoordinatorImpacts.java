@@ -13,6 +13,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.compare.ExaminedPartition;
+import org.logdiff.analysis.diagnosis.topic.LogRecords;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.evidence.bulk.Scratch;
 import org.logdiff.analysis.evidence.replica.Replica;

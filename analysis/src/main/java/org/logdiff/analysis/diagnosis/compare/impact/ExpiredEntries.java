@@ -13,6 +13,7 @@ import org.logdiff.analysis.diagnosis.assess.Disputes;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.diagnosis.compare.ExaminedPartition;
 import org.logdiff.analysis.diagnosis.compare.finding.PartitionDraft;
+import org.logdiff.analysis.diagnosis.topic.LogRecords;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;

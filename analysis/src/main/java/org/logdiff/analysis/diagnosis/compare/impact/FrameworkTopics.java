@@ -12,6 +12,7 @@ import org.logdiff.analysis.diagnosis.assess.Application.Framework;
 import org.logdiff.analysis.diagnosis.assess.Disputes;
 import org.logdiff.analysis.diagnosis.assess.Downstream;
 import org.logdiff.analysis.diagnosis.compare.ExaminedPartition;
+import org.logdiff.analysis.diagnosis.topic.ConnectTopic;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.format.privacy.Shown;

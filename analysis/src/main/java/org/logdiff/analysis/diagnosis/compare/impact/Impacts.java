@@ -15,6 +15,7 @@ import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.diagnosis.compare.ExaminedPartition;
 import org.logdiff.analysis.diagnosis.compare.finding.PartitionDraft;
+import org.logdiff.analysis.diagnosis.topic.ConnectTopic;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.evidence.bulk.Scratch;
 import org.logdiff.analysis.evidence.replica.Replica;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.diagnosis.compare.impact.GroupRecordType.GroupType;
 import org.logdiff.analysis.diagnosis.compare.impact.GroupRecordType.Part;
+import org.logdiff.analysis.diagnosis.topic.LogRecords;
 import org.logdiff.analysis.evidence.replica.key.DecodedKey;
 import org.logdiff.analysis.report.NamedText.Name;
 import org.logdiff.format.batch.RecordCursor;

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.topic.ConnectTopic;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.assess.Disputes;
 import org.logdiff.analysis.diagnosis.assess.Downstream.Rewritten;
+import org.logdiff.analysis.diagnosis.topic.LogRecords;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.evidence.replica.key.KeyIndex;

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
+import org.logdiff.analysis.diagnosis.topic.LogRecords;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.NamedText.Name;

@@ -1,10 +1,9 @@
-package org.logdiff.analysis.diagnosis.compare.coverage;
+package org.logdiff.analysis.diagnosis.compare.evidence;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.Placement;
-import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.evidence.replica.Copying;
 import org.logdiff.analysis.evidence.replica.EvidenceKind;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -59,7 +58,7 @@ public final class LongOutages {
    * Whether some replicas have come back from a long time in which none of them was in the ISR,
    * while another broker led. A replica that was copied anew since has only what its leader had.
    */
-  static boolean wereAllAway(
+  public static boolean wereAllAway(
       TopicPartition partition, ClusterWord cluster, List<Replica> replicas) {
     if (isOutOfQuestion(cluster, replicas)) {
       return false;

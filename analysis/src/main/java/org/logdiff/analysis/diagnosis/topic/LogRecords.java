@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.compare.impact;
+package org.logdiff.analysis.diagnosis.topic;
 
 import java.io.IOException;
 import java.util.List;
@@ -11,9 +11,9 @@ import org.logdiff.format.batch.SegmentCursor;
 import org.logdiff.format.batch.SpanKind;
 
 /** Streams an opened replica's records and transaction markers, as a coordinator reads them. */
-final class LogRecords {
+public final class LogRecords {
   /** Is shown them, oldest first. */
-  interface Visitor {
+  public interface Visitor {
     /** One with a key. */
     void record(SegmentCursor batch, RecordCursor record);
 
@@ -31,7 +31,8 @@ final class LogRecords {
    * @param until exclusive
    * @return whether all could be read; the comparison has told of what could not
    */
-  static boolean read(Replica replica, long from, long until, Visitor visitor) throws IOException {
+  public static boolean read(Replica replica, long from, long until, Visitor visitor)
+      throws IOException {
     SegmentCursor batch = new SegmentCursor();
     RecordCursor record = new RecordCursor();
     boolean isWhole = true;

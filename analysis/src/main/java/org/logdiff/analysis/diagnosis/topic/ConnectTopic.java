@@ -1,4 +1,4 @@
-package org.logdiff.analysis.diagnosis.compare.impact;
+package org.logdiff.analysis.diagnosis.topic;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,7 @@ import org.logdiff.format.batch.SegmentCursor;
  * Source: {@code KafkaConfigBackingStore}, {@code KafkaStatusBackingStore} and {@code
  * OffsetStorageWriter}, Kafka 4.0.
  */
-enum ConnectTopic {
+public enum ConnectTopic {
   CONFIGS(
       "session-key|(connector|target-state|commit|tasks-fencing|restart-connector|logger-cluster)-.+"
           + "|task-.+-\\d+",
@@ -57,14 +57,14 @@ enum ConnectTopic {
    *
    * @param hasValues false for a slim copy
    */
-  static Optional<ConnectTopic> of(Replica replica, boolean hasValues) throws IOException {
+  public static Optional<ConnectTopic> of(Replica replica, boolean hasValues) throws IOException {
     Trial trial = new Trial(hasValues);
     LogRecords.read(replica, replica.logStartOffset(), replica.logEndOffset(), trial);
     return trial.fitting.stream().filter(trial.shown::contains).findFirst();
   }
 
   /** The connector to which a key of any of these topics belongs. */
-  static Optional<NamedText> connectorOf(String key) {
+  public static Optional<NamedText> connectorOf(String key) {
     return KEYS_OF_CONNECTOR.stream()
         .map(pattern -> pattern.matcher(key))
         .filter(Matcher::matches)

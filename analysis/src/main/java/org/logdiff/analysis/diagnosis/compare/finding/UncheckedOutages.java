@@ -1,10 +1,10 @@
-package org.logdiff.analysis.diagnosis.compare.coverage;
+package org.logdiff.analysis.diagnosis.compare.finding;
 
 import java.util.List;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.compare.evidence.LongOutages;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
-import org.logdiff.analysis.diagnosis.compare.finding.PartitionDraft;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.NotExamined;
 
