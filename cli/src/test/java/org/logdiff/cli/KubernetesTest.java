@@ -90,7 +90,6 @@ class KubernetesTest {
     server = new ApiServer(folder);
     List.of("etcd", "kube-apiserver", "kubectl", "helm").forEach(InstalledTool::assume);
     InstalledTool.run(0, new ProcessBuilder("cp", "-R", "deploy", folder.toString()));
-    Files.createFile(folder.resolve("logdiff-host.tar.gz"));
     Files.createFile(folder.resolve("client.properties"));
     server.start();
     run(NAMESPACE_WITH_BROKER + CUSTOM_RESOURCES);
