@@ -68,6 +68,9 @@ public final class DrilledSteps {
           4.4/careless-maintenance@1          check-stray-directories restore-permissions
           4.4/housekeeping-switched-off@1     enable-cleaner resume-metadata-snapshots
           4.4-tiered/local-segments-stay@1    resume-uploads limit-local-bytes correct-producer-clock
+          4.4/cleanup-policy-differs@1        equalize-retention
+          4.4/offsets-under-retention@1       compact-state-topic
+          3.9/segment-bytes-lowered@1         raise-segment-bytes
           3.9/log-end-compacted-away@1        append-record
           3.9-zk/migration-skipped@1          migrate-first
           """);

@@ -37,7 +37,7 @@ final class Judge {
       cluster.stop(List.of(cluster.broker));
     }
     cluster.startAll();
-    awaitRetention();
+    awaitRetention(cluster);
     Map<TopicPartition, TopicPartitionInfo> partitions = cluster.partitions();
     partitions.remove(CLOCK);
     writeToAll(partitions.keySet());
@@ -80,12 +80,14 @@ final class Judge {
    * What the first retention check deletes is lost by the start too. A check has gone over all logs
    * once the next one has begun. Kafka 3.3 makes the first after 30 seconds.
    */
-  private void awaitRetention() throws Exception {
-    cluster.create(CLOCK.topic(), 1, List.of(cluster.broker), "retention.ms=1");
-    try (Application application = new Application(cluster, new Ledger())) {
-      for (long written = 1; written <= 2; written++) {
-        long end = written;
+  static void awaitRetention(Cluster cluster) throws Exception {
+    cluster.create(
+        CLOCK.topic(), 1, List.of(cluster.broker), "cleanup.policy=delete\nretention.ms=1");
+    Ledger ticks = new Ledger();
+    try (Application application = new Application(cluster, ticks)) {
+      for (int check = 0; check < 2; check++) {
         application.write(CLOCK, 1);
+        long end = ticks.of(CLOCK).getLast().offset() + 1;
         cluster.await(
             "a retention check has run",
             () ->

@@ -53,6 +53,18 @@ enum Mishaps {
   DISK_FILLS_SLOWLY(DiskFillsSlowly::new, Need.NEWEST_PLAIN, Need.RUNNING, Need.ALONE),
   RUNNING_WITH_WRONG_REPLICA(
       RunningWithWrongReplica::new, Need.NEWEST_PLAIN, Need.PEER, Need.RUNNING, Need.ALONE),
+  CLEANUP_POLICY_DIFFERS(
+      CleanupPolicyDiffers::new, Need.NEWEST_PLAIN, Need.PEER, Need.RUNNING, Need.ALONE),
+  /** In Kafka 4, segment.bytes is at least as large as a fetch is by default. */
+  SEGMENT_BYTES_LOWERED(
+      SegmentBytesLowered::new,
+      Need.KRAFT,
+      Need.FROM_3_9,
+      Need.BEFORE_4_0,
+      Need.PEER,
+      Need.RUNNING,
+      Need.ALONE),
+  OFFSETS_UNDER_RETENTION(OffsetsUnderRetention::new, Need.NEWEST_PLAIN, Need.RUNNING, Need.ALONE),
   POWER_FAILURE(() -> new PowerFailure(false), Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
   POWER_FAILURE_ON_BOTH(() -> new PowerFailure(true), Need.NEWEST_PLAIN, Need.PEER, Need.ALONE),
   STOPPED_WITH_UNCOMMITTED_TAIL(
