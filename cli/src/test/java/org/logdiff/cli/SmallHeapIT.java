@@ -53,10 +53,13 @@ class SmallHeapIT {
               partition.resolve("00000000000000000000.log"),
               StandardOpenOption.CREATE,
               StandardOpenOption.WRITE)) {
-        for (int group = 0; node == 2 && group < groups; group++) {
-          offsetCommit(group).writeFullyTo(log);
+        // Every third group lives on, so that the deleted ones do not look like a lost segment.
+        for (int group = 0; group < groups * 3 / 2; group++) {
+          if (node == 2 || group % 3 == 2) {
+            offsetCommit(group).writeFullyTo(log);
+          }
         }
-        offsetCommit(2 * groups).writeFullyTo(log);
+        offsetCommit(3 * groups).writeFullyTo(log);
       }
     }
     assertSameInAnyHeap(
