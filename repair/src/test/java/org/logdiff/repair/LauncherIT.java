@@ -773,6 +773,7 @@ class LauncherIT {
             "inspect",
             broker.resolve("foo-0").toString(),
             broker.resolve("bar-0").toString(),
+            "--show-keys",
             "--hex");
     Outcome usual = run(command, environment, current);
     assertEquals(0, usual.status(), usual.err());
