@@ -67,7 +67,7 @@ record SettingWords(Subject subject) {
     AdviceBuilder advice =
         new AdviceBuilder("Set cleanup.policy=compact on " + subject.topics())
             .say(
-                "Retention must not apply to the topic.",
+                "Retention must not apply to a topic of a coordinator or of Kafka Connect. logdiff knows a topic of Connect only by its keys, so check its name in the workers' properties first. In any other topic, compaction would remove all but the last record of each key.",
                 TOOLS.alterConfig(
                     subject.topicNames(), Map.of("cleanup.policy", "compact"), List.of()));
     subject.topicNames().stream()
