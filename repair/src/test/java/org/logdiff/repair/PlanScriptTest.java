@@ -594,7 +594,7 @@ class PlanScriptTest {
             cluster -> cluster.topic("foo").isr.retainAll(Set.of(2)),
             "has none of the brokers 1,3"),
         danger(3, cluster -> cluster.topic("foo").id = "other", "the id of topic foo is other"),
-        danger(3, cluster -> cluster.topic("foo").leader = 2, "the leader of foo-0 is 2"),
+        danger(3, cluster -> cluster.topic("foo").leader = 4, "the leader of foo-0 is 4, but"),
         danger(3, cluster -> cluster.topic("foo").isr.remove(3), "min.insync.replicas is 2"),
         danger(
             3,
@@ -640,6 +640,15 @@ class PlanScriptTest {
     execute().ends(1, reason);
 
     assertEquals(ALL_CHANGES.subList(0, changes), cluster.changes);
+  }
+
+  @Test
+  void aSourceIsElectedAgainIfTheWrongReplicaHasTakenOver() throws Exception {
+    cluster.events.put(3, () -> cluster.topic("foo").leader = 2);
+
+    execute().ends(0, "Proven");
+
+    assertEquals(List.of("elect", "reassign 1,3"), cluster.changes.subList(4, 6));
   }
 
   @Test

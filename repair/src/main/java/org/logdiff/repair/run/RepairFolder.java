@@ -85,12 +85,13 @@ public final class RepairFolder {
         .toList();
   }
 
-  /** BACKUP_DIR, or else the script's directory. */
+  /** BACKUP_DIR, or else the script's directory. The copy of a script lies in the folder itself. */
   public Path parent() {
+    Path ofScript = run.file.path().getParent();
     return run.variables
         .get("BACKUP_DIR")
         .map(directory -> Path.of(directory).toAbsolutePath().normalize())
-        .orElse(run.file.path().getParent());
+        .orElse(ofScript.endsWith(name) ? ofScript.getParent() : ofScript);
   }
 
   /** It may not exist yet. */

@@ -74,6 +74,7 @@ record KeyWrites(
   private Optional<KeyWriter.Outcome> write(String aboutReaders) throws IOException {
     gate.approve();
     if (!gate.hasRowsToWrite()) {
+      forgetUnwritten();
       return Optional.empty();
     }
     Passage passage = gate.passage().orElseThrow();
@@ -92,7 +93,16 @@ record KeyWrites(
             "the keys are written, but the script could not show that every replica serves them. Run this again, or compare again for a new script.");
       }
     }
+    forgetUnwritten();
     return Optional.of(outcome);
+  }
+
+  /** The replicas serve all that is decided, unless this run was about a single key. */
+  private void forgetUnwritten() throws IOException {
+    if (gate.passage().isPresent() && run.arguments.putBack().isEmpty()) {
+      new UnwrittenKeys(run)
+          .forget(Lists.except(gate.gated(), gate.undecided()), values.file().orElseThrow());
+    }
   }
 
   static KeyWriter.Outcome writeRows(Run run, Path journal, Path rows, String job)

@@ -75,8 +75,6 @@ final class PlanJob implements Job {
   /** The steps that this run has only shown. */
   private final List<Step> shown = new ArrayList<>();
 
-  private boolean areKeysFinished;
-
   PlanJob(Run run) {
     this.run = run;
     vanished = new VanishedTopics(run);
@@ -148,6 +146,7 @@ final class PlanJob implements Job {
       new Rights(run).check();
       finishUnnotedRebuild();
     }
+    new UnwrittenKeys(run).checkEarlierRounds();
     tasks.postponement.postponeForStoppedBrokers();
     if (!run.notes().isDone(Verification.COMPARED)) {
       tasks.obstacles.checkPlan(tasks.postponement.postponed());
@@ -199,7 +198,6 @@ final class PlanJob implements Job {
       for (Step step : stepsInOrder()) {
         run.operator.begin(step.number(), step.title());
         doIfDue(step);
-        areKeysFinished |= step.task() == Task.FINISH_KEYS;
       }
     } catch (Look.Outdated e) {
       throw replan(e);
@@ -235,7 +233,7 @@ final class PlanJob implements Job {
 
   /**
    * Undoes this plan's changes, and writes a new plan. A topic stays as it is if an earlier round
-   * relies on its pause, or a rebuild in it awaits its proof.
+   * relies on its pause, or a rebuild in it awaits its proof or its keys.
    */
   private Stop replan(Look.Outdated outdated) throws IOException {
     run.operator.say(
@@ -244,7 +242,9 @@ final class PlanJob implements Job {
     run.operator.endSteps();
     try {
       tasks.undoing.undo(
-          Lists.except(run.folder.topicsBegunByPlan(), run.state().unproven.topics()));
+          Lists.except(
+              Lists.except(run.folder.topicsBegunByPlan(), run.state().unproven.topics()),
+              run.state().unwritten.topics()));
     } catch (Stop | ClusterFailure e) {
       run.operator.leaveOut("undoing the changes, because " + e.getMessage());
     }
@@ -388,21 +388,7 @@ final class PlanJob implements Job {
         run.operator.warn(line);
         run.log.add("left", line);
       }
-      if (leavesDecidedKeys()) {
-        run.operator.warn(
-            "Some decided keys may not be written yet, and a new plan does not know the decisions. Before you make another script, run this one again, or write the keys with --write-keys and the saved file.");
-      }
       tasks.writes.showWayBack();
     }
-  }
-
-  /** A rebuild can make the replicas equal in a key that still awaits its tombstone. */
-  private boolean leavesDecidedKeys() {
-    return run.acts()
-        && !run.arguments.onlyWrites()
-        && !run.arguments.restores()
-        && !areKeysFinished
-        && !run.notes().isDone(Verification.COMPARED)
-        && !run.notes().noted(Gatekeeper.ROUTE).isEmpty();
   }
 }

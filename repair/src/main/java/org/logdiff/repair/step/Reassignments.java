@@ -89,6 +89,7 @@ record Reassignments(
     gate.release(broker, batch.stream().collect(Collectors.toMap(each -> each, planned::get)));
     pause.check();
     awaitRoom(broker, spares);
+    leadFromSources(broker, batch, planned);
     run.picture.lookUntil(() ->
         batch.stream()
             .allMatch(each ->
@@ -122,6 +123,31 @@ record Reassignments(
           "Once broker " + broker + " has deleted its directories, it would be added again.");
       run.notes().addRows(entries.stream().map(Readmission.Entry::doneRow).toList());
     }
+  }
+
+  /**
+   * The stop of a broker for an earlier step hands its partitions to other replicas, perhaps to the
+   * one that is to be rebuilt. The gate has passed the change of what consumers get.
+   */
+  private void leadFromSources(
+      int broker, List<TopicPartition> batch, Map<TopicPartition, Step.Copying> planned)
+      throws IOException {
+    if (!run.acts()) {
+      return;
+    }
+    Map<TopicPartition, Step.Move> moves = new LinkedHashMap<>();
+    for (TopicPartition partition : batch) {
+      PartitionState now = run.picture.of(partition);
+      List<Integer> sources = planned.get(partition).sources();
+      if (now.hasLeader()
+          && !sources.contains(now.leader())
+          && !now.isBeingReassigned()
+          && sources.stream().anyMatch(now.isr()::contains)
+          && gate.look().of(partition).sight().brokers().contains(now.leader())) {
+        moves.put(partition, new Step.Move(sources, List.of(broker), List.of(), List.of(), false));
+      }
+    }
+    leadership.leadFrom(moves);
   }
 
   /** A broker frees the space of the batch before only after log.segment.delete.delay.ms. */

@@ -106,6 +106,12 @@ record RebuildGate(
     Map<TopicPartition, List<Integer>> sources = new LinkedHashMap<>();
     rebuilds.forEach((partition, copying) ->
         sources.put(partition, sourcesInBackup(partition, broker, copying)));
+    if (gate.hasRowsToWrite()) {
+      new UnwrittenKeys(run)
+          .note(
+              Lists.those(gate.passage().orElseThrow().written(), rebuilds::containsKey),
+              values.file().orElseThrow());
+    }
     proof.discardSource(broker, sources.keySet());
     proof.expect(sources, look);
     sources.forEach((partition, ids) -> fetches.noteRebuild(partition, broker, ids.getFirst()));
