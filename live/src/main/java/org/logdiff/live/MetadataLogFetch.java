@@ -35,9 +35,6 @@ final class MetadataLogFetch {
   /** Elections that fail use up epochs without leaving a record. */
   private static final int MOST_EMPTY_EPOCHS = 20;
 
-  private static final String NO_OLDER_SNAPSHOT =
-      "has restarted, and offers no older snapshot until it next trims its log";
-
   private final EvidenceView view;
   private final Brokers controllers;
   private final String clusterId;
@@ -131,11 +128,13 @@ final class MetadataLogFetch {
     if (highWatermark < 0) {
       throw new Refusal(Refusal.Kind.OTHER, "has only just been elected");
     }
-    if (start.isRecent()) {
-      throw new Refusal(Refusal.Kind.OTHER, NO_OLDER_SNAPSHOT);
-    }
-    if (oldestSnapshot.isPresent()) {
-      copySnapshot(oldestSnapshot.get());
+    // Without that snapshot, the replay works back from the latest one.
+    if (oldestSnapshot.isPresent() && !start.isRecent()) {
+      try {
+        copySnapshot(oldestSnapshot.get());
+      } catch (Refusal _) {
+        Files.delete(files.removeLast());
+      }
     }
   }
 
@@ -155,7 +154,7 @@ final class MetadataLogFetch {
         return new Brokers.EpochEnd(epoch, logStartOffset);
       }
     }
-    throw new Refusal(Refusal.Kind.OTHER, NO_OLDER_SNAPSHOT);
+    return new Brokers.EpochEnd(latest.epoch(), logStartOffset + 1);
   }
 
   private static Optional<RecordBatchHeader> firstBatch(Brokers.MetadataRecords response) {

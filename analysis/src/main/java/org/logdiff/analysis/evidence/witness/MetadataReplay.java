@@ -69,6 +69,9 @@ final class MetadataReplay implements RecordVisitor {
   private boolean isFromTheBeginning;
   private long nextOffset;
   private Optional<String> silence = Optional.empty();
+  private Optional<EarlierChanges> earlier = Optional.empty();
+  private long nextEarlierOffset;
+  private long snapshotOffset;
 
   /** A record of a metadata transaction that has not ended yet. */
   private record Held(MetadataBody body, RecordPoint at) {}
@@ -104,12 +107,24 @@ final class MetadataReplay implements RecordVisitor {
         (int) segments.stream().skip(1).filter(next -> next.baseOffset() < fromOffset).count();
     try {
       if (start(directory, fromOffset)) {
+        if (fromOffset == 0 && !isFromTheBeginning && isFetched(directory)) {
+          earlier = Optional.of(new EarlierChanges(state, changeLimit / 2));
+        }
         new RecordWalk(directory.view(), this).walk(segments.subList(skipped, segments.size()));
+        earlier.filter(_ -> nextEarlierOffset >= snapshotOffset).ifPresent(state::beginWith);
       }
     } catch (IOException e) {
       fallSilent("cannot be read: " + Shown.message(e));
     }
     return this;
+  }
+
+  /**
+   * A node's own directory has leader epochs, and a snapshot at its log start offset. What its
+   * first segment has below that offset is deleted.
+   */
+  private static boolean isFetched(PartitionDirectory directory) throws IOException {
+    return StateLogCopy.epochs(directory).latest().isEmpty();
   }
 
   /** Applies a snapshot if the log does not begin at the beginning; false if there is none. */
@@ -144,6 +159,7 @@ final class MetadataReplay implements RecordVisitor {
       return false;
     }
     nextOffset = snapshot.get().name().offset().orElse(0);
+    snapshotOffset = nextOffset;
     isSnapshot = true;
     try (ReadOnlyFile file = opened.get()) {
       new RecordWalk(directory.view(), this).walk(file);
@@ -157,6 +173,12 @@ final class MetadataReplay implements RecordVisitor {
     if (isSnapshot || silence.isPresent()) {
       return;
     }
+    if (batch.baseOffset() < snapshotOffset) {
+      if (batch.baseOffset() != nextEarlierOffset) {
+        earlier.ifPresent(EarlierChanges::forget);
+      }
+      nextEarlierOffset = batch.nextOffset();
+    }
     if (batch.baseOffset() > nextOffset) {
       fallSilent("offsets " + nextOffset + " to " + (batch.baseOffset() - 1) + " are missing");
     }
@@ -165,7 +187,8 @@ final class MetadataReplay implements RecordVisitor {
 
   @Override
   public void record(SegmentCursor batch, RecordCursor record) {
-    if (silence.isPresent() || !isSnapshot && record.offset() < nextOffset) {
+    boolean isEarlier = !isSnapshot && record.offset() < nextOffset;
+    if (silence.isPresent() || (isEarlier && earlier.isEmpty())) {
       return;
     }
     Optional<MetadataRecord> decoded =
@@ -174,6 +197,15 @@ final class MetadataReplay implements RecordVisitor {
         decoded.isPresent()
             && !(decoded.get().body() instanceof MetadataBody.Undecoded
                 && decoded.get().type().map(NEEDED::contains).orElse(false));
+    if (isEarlier) {
+      if (isUnderstood) {
+        earlier.get().add(decoded.get().body(), point(batch, record));
+        controllerEpochs.putIfAbsent(batch.partitionLeaderEpoch(), record.offset());
+      } else {
+        earlier.get().forget();
+      }
+      return;
+    }
     if (!isUnderstood || state.changes() >= changeLimit) {
       isCutOff = isUnderstood;
       endsAtNewerRecord = !isUnderstood && decoded.isPresent();

@@ -135,22 +135,23 @@ final class MetadataState {
     TopicHistory.Builder topic = topics.get(partition.topicId());
     if (topic != null) {
       changes++;
-      topic
-          .events(partition.partitionId())
-          .add(
-              new PartitionEvent(
-                  at.isSnapshot() ? PartitionEvent.Kind.SNAPSHOT : PartitionEvent.Kind.CREATED,
-                  at,
-                  partition.leader(),
-                  partition.leaderEpoch(),
-                  partition.replicas(),
-                  partition.isr(),
-                  partition.leaderRecoveryState() == 1,
-                  partition.eligibleLeaderReplicas().orElse(List.of()),
-                  partition.directories(),
-                  partition.partitionEpoch(),
-                  partition.lastKnownElr().orElse(List.of())));
+      topic.events(partition.partitionId()).add(eventOf(partition, at));
     }
+  }
+
+  static PartitionEvent eventOf(MetadataBody.Partition partition, RecordPoint at) {
+    return new PartitionEvent(
+        at.isSnapshot() ? PartitionEvent.Kind.SNAPSHOT : PartitionEvent.Kind.CREATED,
+        at,
+        partition.leader(),
+        partition.leaderEpoch(),
+        partition.replicas(),
+        partition.isr(),
+        partition.leaderRecoveryState() == 1,
+        partition.eligibleLeaderReplicas().orElse(List.of()),
+        partition.directories(),
+        partition.partitionEpoch(),
+        partition.lastKnownElr().orElse(List.of()));
   }
 
   private void change(MetadataBody.PartitionChange change, RecordPoint at) {
@@ -162,24 +163,25 @@ final class MetadataState {
     if (events.isEmpty()) {
       return;
     }
-    PartitionEvent before = events.get(events.size() - 1);
-    boolean hasLeader = change.leader() != MetadataBody.PartitionChange.NO_LEADER_CHANGE;
     changes++;
-    events.add(
-        new PartitionEvent(
-            PartitionEvent.Kind.CHANGED,
-            at,
-            hasLeader ? change.leader() : before.leader(),
-            hasLeader ? before.leaderEpoch() + 1 : before.leaderEpoch(),
-            change.replicas().orElse(before.replicas()),
-            change.isr().orElse(before.isr()),
-            change.leaderRecoveryState() < 0
-                ? before.isUnclean()
-                : change.leaderRecoveryState() == 1,
-            change.eligibleLeaderReplicas().orElse(before.eligibleLeaderReplicas()),
-            change.directories().orElse(before.directories()),
-            before.partitionEpoch() + 1,
-            change.lastKnownElr().orElse(before.lastKnownElr())));
+    events.add(after(events.getLast(), change, at));
+  }
+
+  static PartitionEvent after(
+      PartitionEvent before, MetadataBody.PartitionChange change, RecordPoint at) {
+    boolean hasLeader = change.leader() != MetadataBody.PartitionChange.NO_LEADER_CHANGE;
+    return new PartitionEvent(
+        PartitionEvent.Kind.CHANGED,
+        at,
+        hasLeader ? change.leader() : before.leader(),
+        hasLeader ? before.leaderEpoch() + 1 : before.leaderEpoch(),
+        change.replicas().orElse(before.replicas()),
+        change.isr().orElse(before.isr()),
+        change.leaderRecoveryState() < 0 ? before.isUnclean() : change.leaderRecoveryState() == 1,
+        change.eligibleLeaderReplicas().orElse(before.eligibleLeaderReplicas()),
+        change.directories().orElse(before.directories()),
+        before.partitionEpoch() + 1,
+        change.lastKnownElr().orElse(before.lastKnownElr()));
   }
 
   private void clearElr(MetadataBody.ClearElr clear, RecordPoint at) {
@@ -188,7 +190,7 @@ final class MetadataState {
             ? current.values()
             : Stream.ofNullable(current.get(clear.topicName())).toList();
     for (TopicHistory.Builder topic : cleared) {
-      for (List<PartitionEvent> events : topic.allEvents()) {
+      for (List<PartitionEvent> events : topic.eventsByPartition().values()) {
         PartitionEvent before = events.isEmpty() ? null : events.get(events.size() - 1);
         if (before != null
             && !(before.eligibleLeaderReplicas().isEmpty() && before.lastKnownElr().isEmpty())) {
@@ -280,6 +282,27 @@ final class MetadataState {
   private void add(int nodeId, BrokerEvent.Kind kind, RecordPoint at) {
     changes++;
     brokerEvents.add(new BrokerEvent(nodeId, kind, at));
+  }
+
+  boolean has(KafkaUuid topicId) {
+    return topics.containsKey(topicId);
+  }
+
+  /** Puts the changes that have led to the snapshot's partitions and brokers in their place. */
+  void beginWith(EarlierChanges earlier) {
+    topics.forEach((id, topic) ->
+        topic
+            .eventsByPartition()
+            .forEach((number, events) -> {
+              if (!events.isEmpty() && events.getFirst().at().isSnapshot()) {
+                events.addAll(0, earlier.leadingTo(id, number, events.removeFirst()));
+              }
+            }));
+    List<BrokerEvent> ofSnapshot =
+        brokerEvents.stream().filter(each -> each.at().isSnapshot()).toList();
+    brokerEvents.subList(0, ofSnapshot.size()).clear();
+    brokerEvents.addAll(0, earlier.leadingTo(ofSnapshot));
+    withNewLogDirs.addAll(0, earlier.withNewLogDirs());
   }
 
   List<TopicHistory> topics() {

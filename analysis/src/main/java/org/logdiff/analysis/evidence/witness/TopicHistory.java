@@ -1,7 +1,6 @@
 package org.logdiff.analysis.evidence.witness;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +64,8 @@ public record TopicHistory(
       return name;
     }
 
-    Collection<List<PartitionEvent>> allEvents() {
-      return events.values();
+    Map<Integer, List<PartitionEvent>> eventsByPartition() {
+      return events;
     }
 
     void remove(RecordPoint at) {
