@@ -211,7 +211,26 @@ final class RepairCheck {
     return plan.actions().stream()
             .flatMap(action -> action.targets(Provision.ACCEPT_REPLACED_MARKERS).stream())
             .anyMatch(target -> target.replacedMarkers().contains(finding.fingerprint()))
-        && doAllServeTheTruth(new RunningCluster(history));
+        && doAllServeTheStableTruth(new RunningCluster(history));
+  }
+
+  /** A key whose true record lies behind an open transaction is right once that has ended. */
+  private static boolean doAllServeTheStableTruth(RunningCluster cluster) {
+    return cluster.aftermath().replicas().stream()
+        .allMatch(replica -> {
+          Map<String, ModelRecord> living = new HashMap<>(cluster.trueRecords());
+          Map<String, ModelRecord> served = served(replica);
+          cluster
+              .trueRecords()
+              .forEach((key, record) -> {
+                if (record.offset() >= replica.lastStableOffset()) {
+                  living.remove(key);
+                  served.remove(key);
+                }
+              });
+          living.values().removeIf(ModelRecord::isTombstone);
+          return served.equals(living);
+        });
   }
 
   /**

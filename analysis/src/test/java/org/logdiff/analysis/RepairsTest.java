@@ -123,10 +123,32 @@ class RepairsTest {
         // record.
         26160109,
         26160396,
-        26161750
+        26161750,
+        // Two replicas share a missed ABORT, and the third ends before that transaction.
+        56521600
       })
   void rareLivesAreRepaired(long seed) {
     assertEquals(Map.of(), RepairsCampaign.of(seed, 1).failures());
+  }
+
+  @Test
+  void aLaggingReplicaDoesNotMakeASharedLossLookRepairable() {
+    long seed = 56521600;
+    History history =
+        History.history(
+            RealLife.of(seed).history().config(),
+            """
+            replicas 3 | brokers 4 | cut 2 | reassign 3 4 | reassign 4 3 | p5: begin | p5: k3=v38
+            kill 3 | p5: fence | roll 1 | pass 1 | filler=v2 | roll 1 | pass 1 | wait 1000
+            filler=v1 | roll 1 | pass 1 | back 3 | leader 3 | reassign 3 4 | rebuild 1 from 4
+            p5: commit
+            """);
+    RepairCheck.Outcome outcome =
+        new RepairCheck(new RealLife(history, seed), seed, Knowledge.LITERAL_ANSWERS)
+            .carryOut(0, Operator.Mishap.NONE, null);
+
+    assertEquals(Set.of(), outcome.problems());
+    assertTrue(outcome.doAllServeTheTruth());
   }
 
   /** Only a replica that was away has the value, and the tombstone is gone from the leader. */

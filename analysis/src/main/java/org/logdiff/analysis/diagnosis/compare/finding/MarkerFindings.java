@@ -282,9 +282,16 @@ public final class MarkerFindings {
 
   private boolean isReplacedOnAll(TransactionPart part, ProducerEvent.Kind marker) {
     return IntStream.range(0, context.replicas().size())
+        .filter(replica -> !onlyLagsBefore(part, replica))
         .allMatch(replica ->
             transactions.ownOutcome(replica, part).equals(Optional.of(marker))
                 && (lacking.getOrDefault(part.firstOffset(), 0) & 1 << replica) != 0);
+  }
+
+  /** Such a replica will copy the leader's outcome. One with a loss of its own is rebuilt. */
+  private boolean onlyLagsBefore(TransactionPart part, int replica) {
+    return context.replicas().get(replica).logEndOffset() <= part.firstOffset()
+        && lacking.values().stream().noneMatch(replicas -> (replicas & 1 << replica) != 0);
   }
 
   /** Bugs can only have taken what the replica had received. */
