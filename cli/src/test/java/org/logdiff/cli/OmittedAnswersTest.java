@@ -68,6 +68,33 @@ class OmittedAnswersTest {
   }
 
   @Test
+  void aRebuildWaitsForTheSettingsOfABrokerWhoseFileWasNotGiven() throws IOException {
+    String text =
+        run(
+            1,
+            broker(1, "foo-0", 0, NOW_MS),
+            broker(2, "foo-0", 2, NOW_MS),
+            "--plan",
+            "--config",
+            Files.writeString(folder.resolve("topics.txt"), "Dynamic configs for topic foo are:\n"),
+            "--config",
+            properties(1, "log.cleanup.policy=compact"));
+    assertTrue(text.contains("the properties file of broker 2 was not given"), text);
+  }
+
+  @Test
+  void aShortLogOfATopicThatTheCleanerHasCompactedIsNotConsistent() throws IOException {
+    List<Object> arguments = new ArrayList<>();
+    for (int node = 1; node <= 3; node++) {
+      Path logDir = broker(node, "foo-0", node == 2 ? 2 : 0, NOW_MS);
+      Files.writeString(logDir.resolve("cleaner-offset-checkpoint"), "0\n1\nfoo 0 2\n");
+      arguments.add(logDir);
+    }
+    String text = run(3, arguments.toArray());
+    assertTrue(text.contains("offsets 0-1 (broker 2)"), text);
+  }
+
+  @Test
   void startObjectsToASettingThatOnlyThisBrokerHas() throws IOException {
     Path logDir = broker(2, "foo-0", 0, NOW_MS);
     String text =

@@ -75,7 +75,7 @@ class MetadataLogFetchTest {
     "1, 0, true, 1.log 10-5.checkpoint",
     "1, 4, true, 4-1.checkpoint 4.log 10-5.checkpoint",
     "1, 6, true, 6-3.checkpoint 6.log 10-5.checkpoint",
-    "1, 6, false, 10-5.checkpoint 10.log",
+    "1, 6, false, 6.log 10-5.checkpoint",
     "1, 10, true, 10-5.checkpoint 10.log"
   })
   void aMissingBeginningGetsAllThatTheControllerHasKept(

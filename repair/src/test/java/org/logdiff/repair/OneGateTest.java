@@ -43,7 +43,8 @@ class OneGateTest {
     "Starts.haveDirectoriesMoved, Starts.rebuildOnDisk",
     "RebuildGate.pass, ByHand.rebuild Reassignments.rebuild Starts.rebuildOnDisk",
     "KeyWriter.write, KeyWrites.writeRows",
-    "KeyWrites.writeRows, Deletion.write KeyWrites.write",
+    "KeyWrites.writeRows, Deletion.write KeyWrites.send",
+    "KeyWrites.send, KeyWrites.write KeyWrites.writeBeforeDropping",
     "Deletion.passGate, Deletion.write",
     "GateResult.handOn, KeyGate.pass"
   })

@@ -2,6 +2,7 @@ package org.logdiff.repair.cluster;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.logdiff.analysis.evidence.config.CompactionPause;
@@ -37,6 +38,11 @@ public record TopicState(
   /** Whether retention and DeleteRecords can move its log start offsets. */
   public boolean mayExpire() {
     return settings.getOrDefault("cleanup.policy", "delete").contains("delete");
+  }
+
+  public boolean hasRetentionOff() {
+    return Stream.of("retention.ms", "retention.bytes")
+        .allMatch(name -> ownSettings.getOrDefault(name, "").strip().equals("-1"));
   }
 
   public boolean isPaused() {

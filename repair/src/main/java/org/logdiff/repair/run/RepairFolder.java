@@ -85,13 +85,12 @@ public final class RepairFolder {
         .toList();
   }
 
-  /** BACKUP_DIR, or else the script's directory. The copy of a script lies in the folder itself. */
+  /** BACKUP_DIR, or else the script's directory. */
   public Path parent() {
-    Path ofScript = run.file.path().getParent();
     return run.variables
         .get("BACKUP_DIR")
         .map(directory -> Path.of(directory).toAbsolutePath().normalize())
-        .orElse(ofScript.endsWith(name) ? ofScript.getParent() : ofScript);
+        .orElse(run.file.path().getParent());
   }
 
   /** It may not exist yet. */

@@ -211,11 +211,7 @@ public final class Run implements Closeable {
 
   /** This script's command for the same cluster, with other options. */
   public String command(List<String> options) {
-    return command(file.name(), options);
-  }
-
-  public String command(String script, List<String> options) {
-    return Stream.of(List.of("bash", script, "--execute"), options, address().operands())
+    return Stream.of(List.of("bash", file.name(), "--execute"), options, address().operands())
         .flatMap(List::stream)
         .map(PosixShell::word)
         .collect(Collectors.joining(" "));

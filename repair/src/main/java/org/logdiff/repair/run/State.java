@@ -61,9 +61,6 @@ public final class State {
    */
   public final Notes unproven;
 
-  /** TOPIC PARTITION VALUES_ID PLAN_ID SCRIPT, for decided keys that a rebuild has overtaken. */
-  public final Notes unwritten;
-
   /** TOPIC FOLDER PLAN_ID, of the round that has made the topic's first change. */
   public final Notes folders;
 
@@ -100,7 +97,6 @@ public final class State {
     journals = notes("journals", ANY);
     rebuild = notes("rebuild", PARTITION + " \\S+ \\d{1,9}" + IDS + IDS + " .+");
     unproven = notes("unproven", PARTITION + IDS + " \\w+ .+");
-    unwritten = notes("unwritten", PARTITION + " \\S+ \\S+ .+");
     folders = notes("folders", "\\S+ [\\w.-]+ \\S+");
     spares = notes("spares", PARTITION + " \\d{1,9}");
     highWatermarks = notes("high-watermarks", PARTITION + " \\d{1,18}");
@@ -153,7 +149,6 @@ public final class State {
         paused,
         resources,
         unproven,
-        unwritten,
         folders,
         rebuild,
         topics);
@@ -186,7 +181,7 @@ public final class State {
 
   /** Whether some round has left a change in one of these topics. */
   public boolean hasChangesIn(Collection<String> visible) {
-    return Stream.of(unproven, unwritten, order, paused, resources, unclean)
+    return Stream.of(unproven, order, paused, resources, unclean)
         .flatMap(each -> each.topics().stream())
         .anyMatch(visible::contains);
   }

@@ -1,9 +1,14 @@
 package org.logdiff.repair.step;
 
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +18,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.advice.repair.BadInput;
+import org.logdiff.analysis.advice.repair.Route;
 import org.logdiff.cli.compare.script.RepairPlan;
 import org.logdiff.cli.compare.script.Step;
+import org.logdiff.cli.row.Row;
+import org.logdiff.cli.row.RowReader;
 import org.logdiff.repair.gate.KeyGate;
 import org.logdiff.repair.gate.Passage;
 import org.logdiff.repair.gate.SavedSummary;
@@ -24,30 +32,117 @@ import org.logdiff.repair.run.Stop;
 import org.logdiff.repair.writer.KeyWriter;
 
 /** Writes the keys that the gate has released, and verifies them on all replicas. */
-record KeyWrites(
-    Run run, SavedValues values, Look look, Proof proof, Gatekeeper gate, Pause pause) {
+final class KeyWrites {
   private static final String ARE_READERS_STOPPED =
       "Are they stopped, and will they start again only with empty state directories? A table without a changelog (topology.optimization) must be restored while a replica leads that did not have the deleted keys.";
 
   /** A follower learns the high watermark with its next fetch. */
   private static final long FOLLOWER_LAG_MS = 1_000;
 
-  /** After the rebuilds, which can take hours, so the gate looks again. */
+  private final Run run;
+  private final SavedValues values;
+  private final Look look;
+  private final Proof proof;
+  private final Gatekeeper gate;
+  private final Pause pause;
+  private final Set<TopicPartition> writtenBeforeRebuild = new HashSet<>();
+  private final Set<String> stoppedReaders = new HashSet<>();
+
+  KeyWrites(Run run, SavedValues values, Look look, Proof proof, Gatekeeper gate, Pause pause) {
+    this.run = run;
+    this.values = values;
+    this.look = look;
+    this.proof = proof;
+    this.gate = gate;
+    this.pause = pause;
+  }
+
+  /**
+   * A replica that is dropped can be the only one that has a key as it is decided. Afterwards no
+   * comparison would show that key, so a run that stopped there would lose the decision.
+   */
+  void writeBeforeDropping(Collection<TopicPartition> dropped) throws IOException {
+    if (!run.acts() || Collections.disjoint(dropped, awaitingRecords())) {
+      return;
+    }
+    askAgain();
+    gate.approve();
+    Passage passage = gate.passage().orElseThrow();
+    run.picture.look();
+    for (TopicPartition partition : Lists.those(awaitingRecords(), dropped::contains)) {
+      new RebuildChecks(run)
+          .checkSourceLeads(partition, passage.routes().get(partition).route().sources());
+      if (!takesWrites(partition)) {
+        throw new Stop(
+            "the decided keys of %s must be written before its rebuild, but its ISR is smaller than min.insync.replicas. Bring another replica into the ISR, or lower min.insync.replicas meanwhile, and run this again."
+                .formatted(partition));
+      }
+    }
+    // All at once, because each look at the keys is a pass over the whole file.
+    List<TopicPartition> due =
+        Lists.those(
+            awaitingRecords(),
+            each -> {
+              Route route = passage.routes().get(each).route();
+              return !route.rebuilt().isEmpty()
+                  && route.sources().contains(run.picture.of(each).leader())
+                  && takesWrites(each);
+            });
+    if (!due.isEmpty()) {
+      run.operator.say(
+          "The decided keys of %s are written before the rebuild.".formatted(Lists.names(due)));
+      confirmReaders(run, Lists.except(passage.readers(), stoppedReaders));
+      stoppedReaders.addAll(passage.readers());
+      send(due, rowsOf(passage.rows(), Set.copyOf(due)));
+      writtenBeforeRebuild.addAll(due);
+    }
+  }
+
+  private List<TopicPartition> awaitingRecords() {
+    return Lists.except(
+        gate.passage().map(Passage::written).orElse(List.of()), writtenBeforeRebuild);
+  }
+
+  private boolean takesWrites(TopicPartition partition) {
+    return run.picture.of(partition).isr().size()
+        >= run.picture.topics().get(partition.topic()).minInSyncReplicas();
+  }
+
+  private Path rowsOf(Path all, Set<TopicPartition> partitions) throws IOException {
+    Path some = run.work("decided-before-rebuild");
+    try (RowReader rows = new RowReader(all);
+        Writer out = Files.newBufferedWriter(some, StandardCharsets.ISO_8859_1)) {
+      for (Row row = rows.take(); row != null; row = rows.take()) {
+        if (partitions.contains(row.partition())) {
+          out.write(row.line() + "\n");
+        }
+      }
+    }
+    return some;
+  }
+
+  /** Rebuilds can take hours, so the gate looks again. */
+  private void askAgain() throws IOException {
+    if (!values.areSaved()) {
+      throw new Stop(
+          values.file().orElseThrow().path()
+              + " is gone or has changed, so no key is written. If you have moved it, put it back. Then run this again.");
+    }
+    expectProof();
+    gate.ask();
+  }
+
+  /** Writes the keys of the other partitions, and verifies all. */
   void finish() throws IOException {
     gate.beginStep();
     if (gate.hasRowsToWrite()) {
-      if (!values.areSaved()) {
-        throw new Stop(
-            values.file().orElseThrow().path()
-                + " is gone or has changed, so no key is written. Run this again.");
-      }
-      expectProof();
-      gate.ask();
+      askAgain();
     } else if (!run.acts() && gate.passage().filter(each -> !each.routes().isEmpty()).isEmpty()) {
       run.operator.say("It would write keys only where no replica has all that was decided.");
       return;
     }
     write(ARE_READERS_STOPPED);
+    stoppedReaders.clear();
   }
 
   /** The written keys count as newer records, and all others must stay as a source has them. */
@@ -74,17 +169,12 @@ record KeyWrites(
   private Optional<KeyWriter.Outcome> write(String aboutReaders) throws IOException {
     gate.approve();
     if (!gate.hasRowsToWrite()) {
-      forgetUnwritten();
       return Optional.empty();
     }
     Passage passage = gate.passage().orElseThrow();
-    confirmReaders(run, passage.readers(), aboutReaders);
+    confirmReaders(run, Lists.except(passage.readers(), stoppedReaders), aboutReaders);
     run.picture.checkAllInSync(passage.written());
-    pause.extendTo(Lists.topics(passage.written()));
-    pause.check();
-    run.state().rememberJournal(gate.journal());
-    KeyWriter.Outcome outcome =
-        writeRows(run, gate.journal(), passage.rows(), values.file().orElseThrow().id());
+    KeyWriter.Outcome outcome = send(passage.written(), passage.rows());
     if (run.acts()) {
       run.operator.say("Verifying the keys on all replicas.");
       run.outside.sleep(FOLLOWER_LAG_MS);
@@ -93,16 +183,14 @@ record KeyWrites(
             "the keys are written, but the script could not show that every replica serves them. Run this again, or compare again for a new script.");
       }
     }
-    forgetUnwritten();
     return Optional.of(outcome);
   }
 
-  /** The replicas serve all that is decided, unless this run was about a single key. */
-  private void forgetUnwritten() throws IOException {
-    if (gate.passage().isPresent() && run.arguments.putBack().isEmpty()) {
-      new UnwrittenKeys(run)
-          .forget(Lists.except(gate.gated(), gate.undecided()), values.file().orElseThrow());
-    }
+  private KeyWriter.Outcome send(List<TopicPartition> partitions, Path rows) throws IOException {
+    pause.extendTo(Lists.topics(partitions));
+    pause.check();
+    run.state().rememberJournal(gate.journal());
+    return writeRows(run, gate.journal(), rows, values.file().orElseThrow().id());
   }
 
   static KeyWriter.Outcome writeRows(Run run, Path journal, Path rows, String job)

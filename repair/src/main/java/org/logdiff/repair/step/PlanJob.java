@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.compare.script.Step;
 import org.logdiff.cli.compare.script.Task;
 import org.logdiff.repair.cluster.ClusterFailure;
@@ -146,7 +147,6 @@ final class PlanJob implements Job {
       new Rights(run).check();
       finishUnnotedRebuild();
     }
-    new UnwrittenKeys(run).checkEarlierRounds();
     tasks.postponement.postponeForStoppedBrokers();
     if (!run.notes().isDone(Verification.COMPARED)) {
       tasks.obstacles.checkPlan(tasks.postponement.postponed());
@@ -233,7 +233,7 @@ final class PlanJob implements Job {
 
   /**
    * Undoes this plan's changes, and writes a new plan. A topic stays as it is if an earlier round
-   * relies on its pause, or a rebuild in it awaits its proof or its keys.
+   * relies on its pause, or a rebuild in it awaits its proof.
    */
   private Stop replan(Look.Outdated outdated) throws IOException {
     run.operator.say(
@@ -242,9 +242,7 @@ final class PlanJob implements Job {
     run.operator.endSteps();
     try {
       tasks.undoing.undo(
-          Lists.except(
-              Lists.except(run.folder.topicsBegunByPlan(), run.state().unproven.topics()),
-              run.state().unwritten.topics()));
+          Lists.except(run.folder.topicsBegunByPlan(), run.state().unproven.topics()));
     } catch (Stop | ClusterFailure e) {
       run.operator.leaveOut("undoing the changes, because " + e.getMessage());
     }
@@ -350,6 +348,7 @@ final class PlanJob implements Job {
       operator.repeatRefusals();
       return;
     }
+    remindOfRetention();
     tasks
         .verification
         .inWords()
@@ -370,6 +369,24 @@ final class PlanJob implements Job {
               .formatted(numbers(Task.FOR_OWNERS)));
     } else if (isWhole) {
       operator.say("The plan is carried out.");
+    }
+  }
+
+  /** While retention is off for the topic, no broker's own retention shows. */
+  private void remindOfRetention() {
+    List<String> topics =
+        run.plan.rebuilds().entrySet().stream()
+            .filter(each ->
+                each.getValue().faults().stream()
+                    .anyMatch(kind -> kind.endsWith(FindingKind.MISSING_BEGINNING.id())))
+            .map(each -> each.getKey().topic())
+            .distinct()
+            .filter(topic -> run.picture.topics().get(topic).hasRetentionOff())
+            .toList();
+    if (!topics.isEmpty()) {
+      run.operator.warn(
+          "Retention of %s is off. Before you give it back, make sure that all brokers have the same log.cleanup.policy and log.retention settings. Otherwise one broker deletes the records again, and as the leader it deletes them on all replicas."
+              .formatted(String.join(", ", topics)));
     }
   }
 

@@ -86,10 +86,10 @@ record Reassignments(
       Map<TopicPartition, Integer> spares)
       throws IOException {
     values.checkUnchanged();
+    leadFromSources(broker, batch, planned);
     gate.release(broker, batch.stream().collect(Collectors.toMap(each -> each, planned::get)));
     pause.check();
     awaitRoom(broker, spares);
-    leadFromSources(broker, batch, planned);
     run.picture.lookUntil(() ->
         batch.stream()
             .allMatch(each ->
@@ -135,6 +135,7 @@ record Reassignments(
     if (!run.acts()) {
       return;
     }
+    gate.look().at(batch);
     Map<TopicPartition, Step.Move> moves = new LinkedHashMap<>();
     for (TopicPartition partition : batch) {
       PartitionState now = run.picture.of(partition);

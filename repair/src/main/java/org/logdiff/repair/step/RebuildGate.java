@@ -42,6 +42,7 @@ record RebuildGate(
     Proof proof,
     Fetches fetches,
     Gatekeeper gate,
+    KeyWrites writes,
     Pause pause,
     Schemas schemas) {
 
@@ -106,15 +107,29 @@ record RebuildGate(
     Map<TopicPartition, List<Integer>> sources = new LinkedHashMap<>();
     rebuilds.forEach((partition, copying) ->
         sources.put(partition, sourcesInBackup(partition, broker, copying)));
-    if (gate.hasRowsToWrite()) {
-      new UnwrittenKeys(run)
-          .note(
-              Lists.those(gate.passage().orElseThrow().written(), rebuilds::containsKey),
-              values.file().orElseThrow());
-    }
+    checkRetention(broker, rebuilds.keySet());
+    writes.writeBeforeDropping(rebuilds.keySet());
     proof.discardSource(broker, sources.keySet());
     proof.expect(sources, look);
     sources.forEach((partition, ids) -> fetches.noteRebuild(partition, broker, ids.getFirst()));
+  }
+
+  /** The plan may not have known the broker's own settings, and its step about them is by hand. */
+  private void checkRetention(int broker, Collection<TopicPartition> partitions) {
+    run.picture.look();
+    for (TopicPartition partition : partitions) {
+      String difference = look.of(partition).sight().unequalRetention().get(broker);
+      if (difference != null && !run.picture.topics().get(partition.topic()).hasRetentionOff()) {
+        throw new Stop(
+            "%s. So a rebuilt replica of %s would delete its records again, and as the leader would delete them on all replicas. Correct that broker, or turn the topic's retention off until then, and run this again."
+                .formatted(difference, partition),
+            List.of(
+                "This turns retention off, and deletes nothing. Note any retention that the topic has of its own first:",
+                "  "
+                    + run.kafkaConfigs("topics", partition.topic())
+                    + " --add-config retention.bytes=-1,retention.ms=-1"));
+      }
+    }
   }
 
   /** Only under the pause does a missing key show that the rebuild has lost it. */

@@ -53,15 +53,12 @@ final class SavedValues {
 
   /** The file that this plan has noted, or that the operator has named. */
   Optional<ValuesFile> file() {
-    return given.or(() -> fileOf(run, run.plan.origin().planId()));
-  }
-
-  static Optional<ValuesFile> fileOf(Run run, String planId) {
-    return run.state().values.lines().reversed().stream()
-        .filter(line -> line.field(0).equals(planId))
-        .findFirst()
-        .map(line ->
-            new ValuesFile(Path.of(line.from(3).text()), line.field(1) + " " + line.field(2)));
+    return given.or(() ->
+        run.state().values.lines().reversed().stream()
+            .filter(line -> line.field(0).equals(run.plan.origin().planId()))
+            .findFirst()
+            .map(line ->
+                new ValuesFile(Path.of(line.from(3).text()), line.field(1) + " " + line.field(2))));
   }
 
   void use(ValuesFile file) {

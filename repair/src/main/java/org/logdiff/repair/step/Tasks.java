@@ -52,11 +52,11 @@ final class Tasks {
     values = new SavedValues(run, backups, look, pause, schemas);
     Gatekeeper gate = new Gatekeeper(run, values, fetches, schemas);
     routing = new Routing(run, look, gate, leadership, postponement);
+    writes = new KeyWrites(run, values, look, proof, gate, pause);
     RebuildGate rebuildGate =
-        new RebuildGate(run, values, look, proof, fetches, gate, pause, schemas);
+        new RebuildGate(run, values, look, proof, fetches, gate, writes, pause, schemas);
     questions =
         new Questions(run, values, look, gate, routing, leadership, rebuildGate, postponement);
-    writes = new KeyWrites(run, values, look, proof, gate, pause);
     RebuildChecks checks = new RebuildChecks(run);
     UncleanElections elections = new UncleanElections(run);
     obstacles = new Obstacles(run);

@@ -183,7 +183,6 @@ record Undoing(
             state.replicas,
             state.repairing,
             state.unproven,
-            state.unwritten,
             state.folders,
             state.topics)) {
       each.forgetTopics(topics);
@@ -214,11 +213,6 @@ record Undoing(
       lines.add(
           "The repair of %s is not proven yet. Keep its backup."
               .formatted(Lists.names(state.unproven.partitions().stream().distinct().toList())));
-    }
-    if (!state.unwritten.isEmpty()) {
-      lines.add(
-          "Decided keys of %s are not written yet, and a comparison may no longer show them."
-              .formatted(Lists.names(state.unwritten.partitions().stream().distinct().toList())));
     }
     if (!state.throttle.isEmpty()) {
       lines.add("The replication throttle is still set.");

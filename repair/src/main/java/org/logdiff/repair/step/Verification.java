@@ -82,7 +82,6 @@ final class Verification {
                     .thenComparing(TopicPartition::partition))
             .toList();
     checkReplication(Lists.topics(repaired));
-    new UnwrittenKeys(run).check(repaired);
     if (run.acts() && !repaired.isEmpty()) {
       run.picture.checkAllInSync(repaired);
       fetches.watchAnew(repaired);

@@ -6,7 +6,7 @@ import java.util.Set;
  * The least that gives every replica of a partition the decided keys. Brokers are node ids.
  *
  * @param sources one of these must lead during the rebuild
- * @param writes whether the decided keys are produced after that
+ * @param writes whether the decided keys are produced, which comes before any rebuild
  * @param isBlocked whether nothing may be done, because only a write to a framework's topic would
  *     help
  */

@@ -1,6 +1,8 @@
 package org.logdiff.analysis.advice.repair;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Verdict;
 
 /**
@@ -19,13 +22,15 @@ import org.logdiff.analysis.report.Verdict;
  * @param isDetermined whether the comparison has examined all that could change its verdict
  * @param news what the plan has not seen and the backup does not prove, so that the plan is out of
  *     date
+ * @param unequalRetention by broker, the settings by which it has deleted what another one keeps
  */
 public record Sight(
     Set<Integer> brokers,
     Set<Integer> correct,
     boolean differs,
     boolean isDetermined,
-    List<Differences.News> news) {
+    List<Differences.News> news,
+    Map<Integer, String> unequalRetention) {
 
   /**
    * What a plan has approved for the partition.
@@ -47,12 +52,25 @@ public record Sight(
         ids(backup.correct().stream()),
         RebuildNeed.faults(backup).findAny().isPresent() || !backup.disputes().keys().isEmpty(),
         verdict != Verdict.UNDETERMINED,
-        provesSources ? List.of() : planned.seen().newsIn(backup, planned.rebuilt()));
+        provesSources ? List.of() : planned.seen().newsIn(backup, planned.rebuilt()),
+        unequalRetentionIn(backup));
+  }
+
+  private static Map<Integer, String> unequalRetentionIn(Assessment backup) {
+    Map<Integer, String> differences = new HashMap<>();
+    for (Finding finding : backup.findings()) {
+      String difference = finding.detail().logStart().unequalSettings();
+      if (difference != null && finding.replica() != null) {
+        ids(backup.replica(finding.replica()).stream())
+            .forEach(broker -> differences.put(broker, difference));
+      }
+    }
+    return differences;
   }
 
   /** For a backup with too few replicas to compare them. */
   public static Sight ofUncompared(Set<Integer> brokers) {
-    return new Sight(brokers, Set.of(), false, false, List.of());
+    return new Sight(brokers, Set.of(), false, false, List.of(), Map.of());
   }
 
   /**

@@ -514,6 +514,10 @@ public final class GivenConfig implements Serializable {
         .orElse(FetchFit.DEFAULT_FETCH_MAX_BYTES);
   }
 
+  public boolean hasOwnFile(Optional<Integer> nodeId) {
+    return fileOf(nodeId).isPresent() && !isFileOfOtherNode(nodeId);
+  }
+
   /** The brokers' known values of {@code replica.selector.class}, with "" for none. */
   public List<String> replicaSelectors() {
     return settings.values().stream()

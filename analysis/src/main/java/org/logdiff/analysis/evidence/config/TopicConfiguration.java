@@ -245,7 +245,8 @@ public final class TopicConfiguration {
     return isOfBrokerFile(key, nodeId) && given.isFileOfOtherNode(nodeId);
   }
 
-  private boolean isOfBrokerFile(ConfigKey key, Optional<Integer> nodeId) {
+  /** Whether only a broker's properties file sets a key, whose earlier values no record shows. */
+  public boolean isOfBrokerFile(ConfigKey key, Optional<Integer> nodeId) {
     ConfigOrigin origin = last(nodeId).value(key).origin();
     return (origin == ConfigOrigin.GIVEN || origin == ConfigOrigin.DEFAULT)
         && given.fileOf(nodeId).isPresent()

@@ -14,6 +14,7 @@ import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.output.decode.RecordDecoder;
 
 /**
@@ -43,6 +44,7 @@ public final class PlanScript {
     plan.assessments().stream()
         .filter(partition -> partition.hasUnlistedFindings() && partition.provenSources().isEmpty())
         .forEach(partition -> omissions.add(Scripted.unlisted(partition)));
+    omissions.addAll(withoutGivenReplica(plan, collected));
     // No repair ends these findings, so the last comparison must accept them.
     List<String> lasting =
         Stream.concat(
@@ -77,6 +79,28 @@ public final class PlanScript {
             Listing.KNOWN_FINDINGS,
             LazyList.concat(List.of(Scripted.knownFindings(collected.partitions), lasting))),
         collected.tombstones.counts());
+  }
+
+  /** A broker that serves its other partitions can refuse one, for example for a corrupt batch. */
+  private static List<String> withoutGivenReplica(Plan plan, PlanSteps steps) {
+    Set<Integer> given =
+        plan.assessments().stream()
+            .flatMap(each -> each.replicas().stream())
+            .map(each -> each.broker().nodeId())
+            .collect(Collectors.toSet());
+    Set<String> topics =
+        steps.partitions.stream().map(Assessment::topic).collect(Collectors.toSet());
+    return plan.assessments().stream()
+        .filter(each ->
+            each.facts().verdict() == Verdict.UNDETERMINED
+                && topics.contains(each.topic())
+                && !steps.partitions.contains(each)
+                && each.facts().comparison().coverage().missing().stream()
+                    .anyMatch(missing -> given.contains(missing.nodeId())))
+        .map(each ->
+            "%s, of which a replica could not be read. Compare it with --partition %s to see why."
+                .formatted(each.partition(), each.partition()))
+        .toList();
   }
 
   private static List<String> differences(Collection<Assessment> partitions) {

@@ -74,7 +74,14 @@ public record NotCompared(
     if (partitions.stream()
         .flatMap(each -> each.replicas().stream())
         .anyMatch(each -> each.nodeId() != null && nodes.contains(each.nodeId()))) {
-      return "Some replicas on " + brokers(nodes) + " were not compared";
+      List<String> names =
+          partitions.stream()
+              .filter(each -> each.background().coverage().replicasNotCompared() > 0)
+              .map(PartitionReport::partition)
+              .toList();
+      return otherReplicas == 0 && nodes.size() == 1 && names.size() == 1
+          ? "The replica of " + names.getFirst() + " on " + brokers(nodes) + " was not compared"
+          : "Some replicas on " + brokers(nodes) + " were not compared";
     }
     boolean isOne = nodes.size() == 1;
     return Words.capital(brokers(nodes))

@@ -75,6 +75,7 @@ public final class ProtocolMock implements AutoCloseable {
   private final Map<ApiKeys, AtomicLong> requests = new ConcurrentHashMap<>();
   private final AtomicLong sentBytes = new AtomicLong();
   private final Set<String> hidden = ConcurrentHashMap.newKeySet();
+  private final Map<Integer, Map<String, String>> ofBrokers = new ConcurrentHashMap<>();
   private volatile boolean reportsSizes = true;
   private volatile boolean isOnZooKeeper;
 
@@ -102,6 +103,7 @@ public final class ProtocolMock implements AutoCloseable {
     /** By node id, the offset from which a replica outside the ISR has yet to fetch. */
     private final Map<Integer, Long> fetchOffsets = new ConcurrentHashMap<>();
 
+    private final Map<Integer, Long> logStartOffsets = new ConcurrentHashMap<>();
     private final Map<Integer, Long> servedBytes = new ConcurrentHashMap<>();
     private final Set<Integer> stopped;
 
@@ -115,6 +117,12 @@ public final class ProtocolMock implements AutoCloseable {
     /** The leader stays. */
     public void setIsr(Integer... nodes) {
       isr = List.of(nodes);
+    }
+
+    /** As a follower's own retention does. A new replica on that broker starts at 0 again. */
+    public synchronized void deleteBelow(int node, long offset) {
+      logs.get(node).keySet().removeIf(each -> each < offset);
+      logStartOffsets.put(node, offset);
     }
 
     public List<Integer> replicas() {
@@ -135,6 +143,7 @@ public final class ProtocolMock implements AutoCloseable {
      * stopped broker keeps its log, and goes on with that log if it is assigned again.
      */
     public synchronized void reassign(List<Integer> nodes) {
+      logStartOffsets.keySet().retainAll(nodes);
       for (int node : nodes) {
         if (!replicas.contains(node)) {
           long fromOffset = leftLogs.containsKey(node) ? leftLogs.remove(node) : 0;
@@ -414,6 +423,11 @@ public final class ProtocolMock implements AutoCloseable {
     return createTopic(name, partitions, Uuid.randomUuid().toString());
   }
 
+  /** What topics inherit on one broker, by the names that the settings have at a topic. */
+  public void setDefaults(int node, Map<String, String> settings) {
+    ofBrokers.put(node, settings);
+  }
+
   /** The same with a given topic id. */
   public Topic createTopic(String name, int partitions, String id) {
     List<List<Integer>> assignments =
@@ -562,7 +576,7 @@ public final class ProtocolMock implements AutoCloseable {
   private ApiMessage answer(int node, ApiMessage request) {
     return switch (ApiKeys.forId(request.apiKey())) {
       case METADATA -> metadata((MetadataRequestData) request);
-      case DESCRIBE_CONFIGS -> settings((DescribeConfigsRequestData) request);
+      case DESCRIBE_CONFIGS -> settings(node, (DescribeConfigsRequestData) request);
       case DESCRIBE_LOG_DIRS -> sizes(node, (DescribeLogDirsRequestData) request);
       case DESCRIBE_PRODUCERS -> producers(node, (DescribeProducersRequestData) request);
       case LIST_OFFSETS -> offsets(node, (ListOffsetsRequestData) request);
@@ -659,11 +673,12 @@ public final class ProtocolMock implements AutoCloseable {
   }
 
   /** A topic without any settings is one whose settings the client may not read. */
-  private ApiMessage settings(DescribeConfigsRequestData request) {
+  private ApiMessage settings(int node, DescribeConfigsRequestData request) {
     DescribeConfigsResponseData response = new DescribeConfigsResponseData();
     for (DescribeConfigsRequestData.DescribeConfigsResource each : request.resources()) {
       Map<String, String> own = topics.get(each.resourceName()).settings();
       Map<String, String> all = new TreeMap<>(own.isEmpty() ? Map.of() : DEFAULTS);
+      all.putAll(ofBrokers.getOrDefault(node, Map.of()));
       all.putAll(own);
       DescribeConfigsResponseData.DescribeConfigsResult result =
           new DescribeConfigsResponseData.DescribeConfigsResult()
@@ -762,7 +777,7 @@ public final class ProtocolMock implements AutoCloseable {
                     .setOffset(
                         each.timestamp() == ListOffsetsRequest.LATEST_TIMESTAMP
                             ? partition.endOffset
-                            : 0));
+                            : partition.logStartOffsets.getOrDefault(node, 0L)));
       }
       response.topics().add(answer);
     }
@@ -779,7 +794,7 @@ public final class ProtocolMock implements AutoCloseable {
     FetchResponseData.PartitionData answer =
         new FetchResponseData.PartitionData()
             .setPartitionIndex(asked.partition())
-            .setLogStartOffset(0)
+            .setLogStartOffset(partition.logStartOffsets.getOrDefault(node, 0L))
             .setHighWatermark(partition.endOffset)
             .setLastStableOffset(partition.endOffset)
             .setAbortedTransactions(abortedFrom(asked.fetchOffset(), partition.log(node)))

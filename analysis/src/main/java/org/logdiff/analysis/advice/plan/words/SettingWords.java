@@ -25,8 +25,8 @@ record SettingWords(Subject subject) {
             "Give all brokers the same cleanup.policy and retention for " + subject.topics())
         .say(
             "The topic leaves these settings to its brokers, and "
-                + differences.getFirst()
-                + ". A rebuilt replica would delete the records again. See what each broker has.",
+                + String.join(". Also, ", differences)
+                + ". With less retention, a rebuilt replica would delete the records again. See what each broker has.",
             TOOLS.showBrokerSettings(
                 Stream.of(
                         ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS, ConfigKey.RETENTION_BYTES)
@@ -42,7 +42,7 @@ record SettingWords(Subject subject) {
                 new TreeMap<>(Map.of("retention.ms", "-1", "retention.bytes", "-1")),
                 List.of()))
         .say(
-            "When the plan is done, correct the properties file or the dynamic setting of the broker that is wrong, and restart that broker if you have changed its file. Then give the topic its earlier retention back. Compare the other topics of that broker too.")
+            "When the plan is done, correct the properties file or the dynamic setting of each broker that is wrong, and restart that broker if you have changed its file. Then give the topic its earlier retention back. Compare the other topics of that broker too.")
         .risk("The logs grow while retention is off.");
   }
 
@@ -64,8 +64,15 @@ record SettingWords(Subject subject) {
   }
 
   Advice compactStateTopic() {
+    boolean isKnownByName =
+        subject.topicNames().stream().allMatch(topic -> CompactOnlyTopic.named(topic).isPresent());
     AdviceBuilder advice =
-        new AdviceBuilder("Set cleanup.policy=compact on " + subject.topics())
+        new AdviceBuilder(
+                isKnownByName
+                    ? "Set cleanup.policy=compact on " + subject.topics()
+                    : "Only if Kafka or Kafka Connect keeps its state in "
+                        + subject.topics()
+                        + ", set cleanup.policy=compact")
             .say(
                 "Retention must not apply to a topic of a coordinator or of Kafka Connect. logdiff knows a topic of Connect only by its keys, so check its name in the workers' properties first. In any other topic, compaction would remove all but the last record of each key.",
                 TOOLS.alterConfig(

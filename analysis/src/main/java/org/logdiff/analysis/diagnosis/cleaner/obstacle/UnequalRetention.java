@@ -40,7 +40,10 @@ public record UnequalRetention(
                             && !topic.isOfOtherBrokersFile(key, otherNodeId))));
   }
 
-  /** The settings by which this broker deletes more. */
+  /**
+   * The settings by which this broker deletes more. A lost {@code compact} counts also while
+   * retention is off, as it is during the repair.
+   */
   public List<ConfigKey> keys() {
     if (!own.isDeleted()) {
       return List.of();
@@ -49,6 +52,7 @@ public record UnequalRetention(
     return other.isDeleted()
         ? limits.filter(this::isLower).toList()
         : limits.anyMatch(key -> own.longValue(key) >= 0)
+                || (other.isCompacted() && !own.isCompacted())
             ? List.of(ConfigKey.CLEANUP_POLICY)
             : List.of();
   }

@@ -361,7 +361,8 @@ final class LogStarts {
     TopicConfiguration topic = context.cluster().configuration();
     return Stream.of(ConfigKey.CLEANUP_POLICY, ConfigKey.RETENTION_MS)
             .anyMatch(key -> topic.isOfOtherBrokersFile(key, holder.nodeId()))
-        && !new EarlierRetention(replica, holder, topic, newestMs).isOneCheckApart();
+        && (topic.losesCompaction(holder.nodeId())
+            || !new EarlierRetention(replica, holder, topic, newestMs).isOneCheckApart());
   }
 
   /** An unknown retention.ms explains one retention check, and no more. */

@@ -3,6 +3,7 @@ package org.logdiff.analysis.diagnosis.compare.finding;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LogStartFacts;
@@ -13,6 +14,8 @@ import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.finding.LogStarts.Gap;
 import org.logdiff.analysis.diagnosis.compare.finding.LogStarts.Proof;
 import org.logdiff.analysis.evidence.brokerlog.LogLine;
+import org.logdiff.analysis.evidence.config.ConfigKey;
+import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.evidence.replica.finding.Exhibits;
 import org.logdiff.analysis.evidence.replica.key.ReplicaRange;
@@ -68,7 +71,7 @@ public final class MissingBeginnings {
     LostBeginning.addTo(draft, context);
     for (Gap gap : gaps) {
       if (gap.proof() == Proof.NONE) {
-        if (!gap.retention().refusesDeleteRecords()) { // CompactedLogStart has noted the others
+        if (!gap.retention().refusesDeleteRecords() || !isNotedAsCompacted(gap)) {
           draft.addNotes(List.of(unknownRetention(gap)));
         }
         continue;
@@ -84,13 +87,22 @@ public final class MissingBeginnings {
     }
   }
 
-  private static NotExamined unknownRetention(Gap gap) {
+  private boolean isNotedAsCompacted(Gap gap) {
+    return CompactedLogStart.notes(context.replicas(), context.cluster().configuration()).stream()
+        .anyMatch(note -> gap.replica().name().equals(note.replica()));
+  }
+
+  /** If only the cleaner's checkpoint tells the policy, the records are probably live values. */
+  private NotExamined unknownRetention(Gap gap) {
+    TopicConfiguration topic = context.cluster().configuration();
+    boolean mayBeOnlyCompacted =
+        gap.retention().refusesDeleteRecords() || topic.losesCompaction(gap.holder().nodeId());
     return new NotExamined(
             gap.replica().name(),
             Offsets.named(gap.offsets()),
             gap.holder().name()
                 + " still has them, and the retention that would explain this is not known; give the settings of the topic and the broker with --config",
-            false)
+            mayBeOnlyCompacted)
         .withCause(NotExamined.Cause.FAULT_FITS_TOO);
   }
 
@@ -210,9 +222,13 @@ public final class MissingBeginnings {
         .build();
   }
 
-  private static String cause(Gap gap) {
+  private String cause(Gap gap) {
     if (gap.unequal().isPresent()) {
-      return "The brokers' settings differ: " + gap.unequal().get().inWords();
+      return "The brokers' settings differ: "
+          + gap.unequal().get().inWords()
+          + (gap.unequal().get().other().isDeleted()
+              ? ". If that limit is being raised broker by broker, these records had only expired"
+              : "");
     }
     if (gap.retention().earlyDeletion().isPresent() && gap.proof() != Proof.EXPIRED) {
       LogLine line = gap.retention().earlyDeletion().get();
@@ -229,11 +245,41 @@ public final class MissingBeginnings {
       case PROVEN, OPEN, NONE ->
           (gap.retention().assumedSettings().isPresent() ? "The assumed" : "The present")
               + " settings do not explain this"
-              + gap.earlier().map(settings -> ", but " + settings.inWords()).orElse("");
+              + gap.earlier()
+                  .map(settings -> ", but " + settings.inWords())
+                  .orElse(
+                      mayBeRaisedInFile(gap)
+                          ? ", but a lower retention in the broker's earlier properties file would, which is harmless"
+                          : "");
     };
   }
 
-  private static LogStartFacts factsOf(Gap gap) {
+  private boolean mayBeRaisedInFile(Gap gap) {
+    return gap.proof() == Proof.OPEN
+        && !gap.retention().refusesDeleteRecords()
+        && !LogStarts.mayLackFiles(gap.replica())
+        && context
+            .cluster()
+            .configuration()
+            .isOfBrokerFile(ConfigKey.RETENTION_MS, gap.replica().nodeId());
+  }
+
+  /** The only given file stands in for the others, but the broker's own may be the cause. */
+  private Optional<String> unknownSettings(Gap gap) {
+    ConfigKey key =
+        gap.retention().refusesDeleteRecords() ? ConfigKey.CLEANUP_POLICY : ConfigKey.RETENTION_MS;
+    return gap.replica()
+        .nodeId()
+        .filter(_ ->
+            gap.earlier().isEmpty()
+                && gap.retention().earlyDeletion().isEmpty()
+                && !LogStarts.mayLackFiles(gap.replica()))
+        .filter(
+            node -> context.cluster().configuration().isOfOtherBrokersFile(key, Optional.of(node)))
+        .map(node -> "the properties file of broker " + node + " was not given");
+  }
+
+  private LogStartFacts factsOf(Gap gap) {
     return new LogStartFacts(
         gap.proof() == Proof.EXPIRED
             ? LogStartFacts.Retention.WAS_RAISED
@@ -241,6 +287,6 @@ public final class MissingBeginnings {
                 ? LogStartFacts.Retention.MAY_BE_RAISED
                 : LogStartFacts.Retention.OTHER,
         gap.retention().refusesDeleteRecords(),
-        gap.unequal().map(UnequalRetention::inWords).orElse(null));
+        gap.unequal().map(UnequalRetention::inWords).or(() -> unknownSettings(gap)).orElse(null));
   }
 }

@@ -13,6 +13,7 @@ import org.logdiff.analysis.diagnosis.topic.RetainedState;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.config.ConfigValue;
 import org.logdiff.analysis.evidence.config.FetchFit;
+import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.ReplicaConfig;
 import org.logdiff.analysis.evidence.config.TopicConfiguration;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -28,6 +29,9 @@ import org.logdiff.analysis.report.Step;
 
 /** Finds the topic's settings that harm a partition although its replicas agree. */
 public final class SettingFindings {
+  /** Kafka's default of {@code replica.fetch.response.max.bytes}, which limits any fetch. */
+  private static final long FETCH_RESPONSE_MAX_BYTES = 10 << 20;
+
   private SettingFindings() {}
 
   public static List<Finding> of(PartitionContext context) throws IOException {
@@ -39,24 +43,60 @@ public final class SettingFindings {
     return findings;
   }
 
+  public static List<NotExamined> notes(PartitionContext context) throws IOException {
+    List<NotExamined> notes = new ArrayList<>(unequalSettings(context));
+    for (Replica replica : context.replicas()) {
+      if (mayBeStuck(context, replica) && stuckFollower(context, replica).isEmpty()) {
+        notes.add(
+            new NotExamined(
+                    replica.name(),
+                    "whether the follower can catch up",
+                    "segment.bytes is only %d, and a follower that fetches more than that at once stops for good (KAFKA-17375). If its log does not grow, compare the log dirs, with the follower's properties file after --config"
+                        .formatted(segmentBytes(context, replica).asLong()),
+                    false)
+                .withCause(NotExamined.Cause.FAULT_FITS_TOO));
+      }
+    }
+    return notes;
+  }
+
+  /** Only a follower's own file has its fetch size, and only a log dir shows the segments. */
+  private static boolean mayBeStuck(PartitionContext context, Replica follower) {
+    ConfigValue limit = segmentBytes(context, follower);
+    GivenConfig given = context.cluster().configuration().given();
+    return limit.isKnown()
+        && limit.asLong() < FETCH_RESPONSE_MAX_BYTES
+        && context.cluster().leadership().isOutOfSync(follower)
+        && (follower.fetched().isPresent()
+            || (follower.copy().mayStillRun() && !given.hasOwnFile(follower.nodeId())))
+        && context.replicas().stream()
+            .anyMatch(other -> other.originalBytes() - follower.originalBytes() > limit.asLong());
+  }
+
+  private static ConfigValue segmentBytes(PartitionContext context, Replica replica) {
+    return context.cluster().configuration().last(replica.nodeId()).value(ConfigKey.SEGMENT_BYTES);
+  }
+
   /**
    * Followers adopt their leader's log start, so equal logs can all lack what one broker's setting
    * has deleted. A change that is being rolled out leaves the same files.
    */
-  public static List<NotExamined> notes(PartitionContext context) {
+  private static List<NotExamined> unequalSettings(PartitionContext context) {
     TopicConfiguration topic = context.cluster().configuration();
     return context.replicas().stream()
-        .filter(replica -> replica.logStartOffset() > 0)
         .flatMap(replica ->
             context.replicas().stream()
                 .flatMap(
                     other -> UnequalRetention.of(topic, replica.nodeId(), other.nodeId()).stream())
+                .filter(unequal -> replica.logStartOffset() > 0 || !unequal.other().isDeleted())
                 .map(unequal ->
                     new NotExamined(
                             null,
-                            "whether the records below offset "
-                                + replica.logStartOffset()
-                                + " were deleted too early",
+                            replica.logStartOffset() == 0
+                                ? "whether retention will delete live values"
+                                : "whether the records below offset "
+                                    + replica.logStartOffset()
+                                    + " were deleted too early",
                             unequal.inWords() + ". Give all brokers the same settings",
                             false)
                         .withCause(NotExamined.Cause.FAULT_FITS_TOO)))
@@ -99,8 +139,7 @@ public final class SettingFindings {
     if (!leadership.isOutOfSync(follower)) {
       return Optional.empty();
     }
-    ConfigValue limit =
-        context.cluster().configuration().last(follower.nodeId()).value(ConfigKey.SEGMENT_BYTES);
+    ConfigValue limit = segmentBytes(context, follower);
     Optional<Replica> leader =
         context.replicas().stream()
             .filter(each -> each.nodeId().equals(Optional.of(leadership.lastLeader())))

@@ -2,11 +2,9 @@ package org.logdiff.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.repair.Host.SERVER;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,19 +19,19 @@ import org.logdiff.samples.Effort;
 
 /**
  * Broker 3 lacks an ABORT marker, so it is rebuilt in any case. But only broker 3 has the deletion
- * of a key, so after the rebuild all replicas agree on a value that the owner has called deleted.
+ * of a key, so after the rebuild all replicas would agree on a value that the owner has called
+ * deleted.
  */
 @Tag(Effort.SLOW)
-class UnwrittenKeysTest {
+class WritesBeforeRebuildTest {
   private static final String GHOST = "777";
 
   @TempDir Path directory;
   private MockIncident incident;
   private Host host;
-  private String before;
 
   @BeforeEach
-  void stopBetweenTheRebuildAndTheWrite() throws Exception {
+  void stage() throws Exception {
     incident = new MockIncident(directory);
     host = incident.tools;
     IntStream.range(100, 105).forEach(key -> incident.produce("" + key, "value"));
@@ -46,21 +44,6 @@ class UnwrittenKeysTest {
     incident.live.add("889");
     incident.produce("999", "value");
     incident.compare();
-    before = incident.cluster.state();
-    Function<String, Optional<String>> idOfTopic = incident.cluster.leaders.idOfTopic;
-    incident.cluster.leaders.idOfTopic =
-        name -> {
-          if (incident.servedBy(3).contains(GHOST)) {
-            throw new KafkaException("the network has failed");
-          }
-          return idOfTopic.apply(name);
-        };
-    incident
-        .answer(incident.table(incident.live::contains), "approve\n")
-        .ends(1, "Decided keys of foo-0 are not written yet");
-    assertTrue(incident.servedBy(3).contains(GHOST));
-    incident.cluster.leaders.idOfTopic = idOfTopic;
-    incident.compare();
   }
 
   @AfterEach
@@ -68,28 +51,48 @@ class UnwrittenKeysTest {
     incident.close();
   }
 
-  @Test
-  void theNextPlanEndsOnlyAfterTheCommandThatItPrints() throws Exception {
-    String said =
-        host.run("script", "", "--execute", SERVER)
-            .ends(1, "decided keys of foo-0 are not written yet", "Compaction is still paused")
-            .never("Proven")
-            .said();
+  private Host.Run answer() throws Exception {
+    return incident.answer(incident.table(incident.live::contains), "approve\n");
+  }
 
-    host.type(said.replaceFirst("(?s).*?\n *(bash [^\n]*).*", "$1"), "approve\n").ends(0);
-    host.run("script", "", "--execute", SERVER).ends(0, "Proven");
-
-    assertTrue(incident.served().stream().noneMatch(keys -> keys.contains(GHOST)));
-    assertEquals(before, incident.cluster.state());
-    assertFalse(Files.exists(host.folder().resolve(host.folder().getFileName())));
+  private boolean isGhostServed() {
+    return incident.served().stream().anyMatch(keys -> keys.contains(GHOST));
   }
 
   @Test
-  void restoreGoesWithoutTheKeysAndSaysSo() {
-    host.run("script", "yes\n", "--execute", "--restore", SERVER)
-        .ends(0, "Decided keys of foo-0 are not written yet");
+  void aNewPlanOnAnotherHostFindsTheKeysWritten() throws Exception {
+    Function<String, Optional<String>> idOfTopic = incident.cluster.leaders.idOfTopic;
+    incident.cluster.leaders.idOfTopic =
+        name -> {
+          if (incident.cluster.changes.contains("reassign 1,2")) {
+            throw new KafkaException("the network has failed");
+          }
+          return idOfTopic.apply(name);
+        };
+    answer().ends(1, "are written before the rebuild", "the network has failed");
+    incident.cluster.leaders.idOfTopic = idOfTopic;
 
-    assertEquals(before, incident.cluster.state());
+    incident.compare();
+    host.environment.put("STATE_DIR", host.file("other host").toString());
     host.run("script", "", "--execute", SERVER).ends(0);
+
+    assertFalse(isGhostServed());
+  }
+
+  @Test
+  void eachKeyIsWrittenOnce() throws Exception {
+    answer().ends(0, "Every replica serves what was decided", "Proven");
+
+    assertFalse(isGhostServed());
+    assertEquals(1, incident.cluster.leaders.sent.size());
+  }
+
+  @Test
+  void noReplicaIsDroppedWhileTheKeysCannotBeWritten() throws Exception {
+    incident.cluster.topic("foo").settings.put("min.insync.replicas", "4");
+
+    answer().ends(1, "must be written before its rebuild");
+
+    assertFalse(incident.cluster.changes.contains("reassign 1,2"));
   }
 }
