@@ -19,11 +19,18 @@ public final class ModelBatch {
     this.marker = marker;
   }
 
-  static ModelBatch data(BatchHeader header, List<ModelRecord> records) {
+  public static ModelBatch data(BatchHeader header, List<ModelRecord> records) {
     return new ModelBatch(header, records, Optional.empty());
   }
 
-  static ModelBatch marker(BatchHeader header, EndMarker marker) {
+  /** For the record of an internal topic that no {@link ModelRecord} can describe. */
+  public static ModelBatch encodedAs(BatchHeader header, byte[] bytes) {
+    ModelBatch batch = data(header, List.of());
+    batch.encoded = bytes;
+    return batch;
+  }
+
+  public static ModelBatch marker(BatchHeader header, EndMarker marker) {
     return new ModelBatch(header, List.of(), Optional.of(marker));
   }
 

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -27,9 +28,9 @@ public final class ReplicaBytes {
   private final String topic;
   private final String directory;
 
-  private ReplicaBytes(String topic) {
+  private ReplicaBytes(String topic, String directory) {
     this.topic = topic;
-    directory = topic + "-0/";
+    this.directory = directory;
   }
 
   /** By their paths within the log dir. */
@@ -39,20 +40,47 @@ public final class ReplicaBytes {
 
   /** The same for partition 0 of another topic. */
   public static SortedMap<String, byte[]> of(ReplicaState replica, String topic) {
-    ReplicaBytes bytes = new ReplicaBytes(topic);
-    SegmentState active = replica.segments().get(replica.segments().size() - 1);
-    for (SegmentState segment : replica.segments()) {
-      bytes.segment(
-          segment, segment.baseOffset() == active.baseOffset() && !replica.cleanlyStopped());
-    }
-    replica.snapshots().forEach(bytes::snapshot);
-    bytes.checkpoint(
-        bytes.directory + "leader-epoch-checkpoint",
-        replica.leaderEpochs().entrySet().stream().map(ReplicaBytes::line).toList());
+    ReplicaBytes bytes = new ReplicaBytes(topic, topic + "-0/");
+    bytes.partition(replica, replica.leaderEpochs());
     bytes.text(
         bytes.directory + "partition.metadata", "version: 0\ntopic_id: " + ReplicaWriter.TOPIC_ID);
     bytes.logDir(replica);
     return bytes.files;
+  }
+
+  /**
+   * The directory of a running broker that has appended these batches, by the names of its files.
+   *
+   * @param batches also those below the log start offset, which the producers' state depends on
+   */
+  public static SortedMap<String, byte[]> ofAppended(
+      List<ModelBatch> batches,
+      Collection<Long> segmentBases,
+      long logStartOffset,
+      Map<Integer, Long> leaderEpochs) {
+    ModelReplica replica = new ModelReplica(0, Integer.MAX_VALUE);
+    for (ModelBatch batch : batches) {
+      replica.append(batch);
+      if (segmentBases.contains(batch.nextOffset())) {
+        replica.roll();
+      }
+    }
+    replica.advanceLogStart(logStartOffset);
+    replica.leave(Event.Absence.KILL);
+    ReplicaBytes bytes = new ReplicaBytes("", "");
+    bytes.partition(replica.state(), leaderEpochs);
+    return bytes.files;
+  }
+
+  private void partition(ReplicaState replica, Map<Integer, Long> leaderEpochs) {
+    SegmentState active = replica.segments().getLast();
+    for (SegmentState segment : replica.segments()) {
+      segment(segment, segment.baseOffset() == active.baseOffset() && !replica.cleanlyStopped());
+    }
+    replica.snapshots().forEach(this::snapshot);
+    checkpoint(
+        directory + "leader-epoch-checkpoint",
+        leaderEpochs.entrySet().stream().map(ReplicaBytes::line).toList());
   }
 
   private static String line(Map.Entry<Integer, Long> epoch) {
@@ -163,9 +191,13 @@ public final class ReplicaBytes {
   }
 
   private void checkpoint(String name, List<String> lines) {
+    text(name, checkpointText(lines));
+  }
+
+  public static String checkpointText(List<String> lines) {
     StringBuilder text = new StringBuilder("0\n" + lines.size() + "\n");
     lines.forEach(line -> text.append(line).append('\n'));
-    text(name, text.toString());
+    return text.toString();
   }
 
   private void text(String name, String text) {

@@ -18,7 +18,7 @@ import org.logdiff.brokers.server.Server;
 
 /**
  * One controller, or ZooKeeper, and usually three brokers on the loopback interface, each a process
- * of its own.
+ * of its own. One of the brokers can also be the controller.
  */
 public final class Cluster implements AutoCloseable {
   public static final int CONTROLLER = 100;
@@ -30,6 +30,8 @@ public final class Cluster implements AutoCloseable {
   private final Path workDirectory;
   private final ClusterSettings settings;
   private final KafkaRelease release;
+  private final int controller;
+  private final String controllerAddress;
   private final String formattedId = Uuid.randomUuid().toString();
   private final Map<Integer, Server> nodes = new TreeMap<>();
 
@@ -51,15 +53,31 @@ public final class Cluster implements AutoCloseable {
       List<Integer> brokers,
       ClassArchives archives)
       throws IOException {
+    this(workDirectory, settings, release, brokers, CONTROLLER, archives);
+  }
+
+  /**
+   * @param controller {@link #CONTROLLER} for a node of its own, or else one of the brokers
+   */
+  public Cluster(
+      Path workDirectory,
+      ClusterSettings settings,
+      KafkaRelease release,
+      List<Integer> brokers,
+      int controller,
+      ClassArchives archives)
+      throws IOException {
+    this.controller = controller;
     this.workDirectory = workDirectory;
     this.settings = settings;
     this.release = release;
     writeLog4j(workDirectory);
-    for (int id : Stream.concat(brokers.stream(), Stream.of(CONTROLLER)).toList()) {
+    for (int id : Stream.concat(brokers.stream(), Stream.of(controller)).distinct().toList()) {
       boolean isZooKeeper = release.needsZooKeeper() && id == CONTROLLER;
       String name = isZooKeeper ? Server.ZOOKEEPER : "kafka" + id;
       nodes.put(id, new Server(id, name, workDirectory, release, archives));
     }
+    controllerAddress = controller == CONTROLLER ? address(CONTROLLER) : Server.freeAddress();
     for (Server node : nodes.values()) {
       node.settings.putAll(
           node.name().equals(Server.ZOOKEEPER) ? zooKeeper() : settingsOf(node.id));
@@ -113,7 +131,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   public String controllerAddress() {
-    return address(CONTROLLER);
+    return controllerAddress;
   }
 
   public String bootstrapServers() {
@@ -137,7 +155,7 @@ public final class Cluster implements AutoCloseable {
 
   public void start() throws IOException {
     // A broker gives up if ZooKeeper does not answer.
-    nodes.get(CONTROLLER).start();
+    nodes.get(controller).start();
     for (Server broker : brokers()) {
       broker.start();
     }
@@ -161,7 +179,10 @@ public final class Cluster implements AutoCloseable {
   }
 
   private Map<String, String> settingsOf(int id) {
-    Map<String, String> own = release.needsZooKeeper() ? brokerOfZooKeeper(id) : kraft(id);
+    Map<String, String> own =
+        release.needsZooKeeper()
+            ? brokerOfZooKeeper(id)
+            : kraft(nodes.get(id), controller, controllerAddress);
     own.putAll(settings.all());
     own.putAll(settings.ownOf(id));
     return own;
@@ -175,6 +196,7 @@ public final class Cluster implements AutoCloseable {
     own.put("tickTime", "500");
     own.put("maxSessionTimeout", "60000");
     own.put("admin.enableServer", "false");
+    own.put("preAllocSize", "64");
     return own;
   }
 
@@ -188,20 +210,23 @@ public final class Cluster implements AutoCloseable {
     return own;
   }
 
-  private Map<String, String> kraft(int id) {
+  /** The roles and the listeners of a node. */
+  public static Map<String, String> kraft(Server node, int controller, String controllerAddress) {
     Map<String, String> own = new LinkedHashMap<>();
-    own.put("node.id", Integer.toString(id));
-    own.put("log.dirs", "");
-    own.put("controller.quorum.voters", CONTROLLER + "@" + address(CONTROLLER));
+    own.put("node.id", Integer.toString(node.id));
+    own.put("log.dirs", node.settings.getOrDefault("log.dirs", ""));
+    own.put("controller.quorum.voters", controller + "@" + controllerAddress);
     own.put("controller.listener.names", "CONTROLLER");
     own.put("listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT");
-    if (id == CONTROLLER) {
+    String ofController = "CONTROLLER://" + controllerAddress;
+    if (node.id == CONTROLLER) {
       own.put("process.roles", "controller");
-      own.put("listeners", "CONTROLLER://" + address(id));
+      own.put("listeners", ofController);
     } else {
-      own.put("process.roles", "broker");
-      own.put("listeners", "PLAINTEXT://" + address(id));
-      own.put("advertised.listeners", "PLAINTEXT://" + address(id));
+      String ofBroker = "PLAINTEXT://" + node.address;
+      own.put("process.roles", node.id == controller ? "broker,controller" : "broker");
+      own.put("listeners", node.id == controller ? ofBroker + "," + ofController : ofBroker);
+      own.put("advertised.listeners", ofBroker);
     }
     return own;
   }

@@ -52,8 +52,12 @@ public final class Control {
 
   private final Admin admin;
 
+  public Control(Admin admin) {
+    this.admin = admin;
+  }
+
   public Control(String bootstrapServers) {
-    admin =
+    this(
         Admin.create(
             Map.of(
                 AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
@@ -61,7 +65,7 @@ public final class Control {
                 AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG,
                 20_000,
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,
-                120_000));
+                120_000)));
   }
 
   public boolean allBrokersUp() throws InterruptedException {
@@ -267,7 +271,8 @@ public final class Control {
   }
 
   /** All partitions, also those of internal topics. */
-  public Map<TopicPartition, TopicPartitionInfo> partitions() throws Exception {
+  public Map<TopicPartition, TopicPartitionInfo> partitions()
+      throws ExecutionException, InterruptedException {
     Set<String> topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
     Map<TopicPartition, TopicPartitionInfo> all = new HashMap<>();
     admin

@@ -27,17 +27,17 @@ final class Application implements AutoCloseable {
   private final Ledger ledger;
   private final KafkaProducer<String, String> producer;
 
-  Application(Cluster cluster, Ledger ledger) {
+  Application(Site cluster, Ledger ledger) {
     this(cluster, ledger, Map.of());
   }
 
-  Application(Cluster cluster, Ledger ledger, Map<String, Object> further) {
+  Application(Site cluster, Ledger ledger, Map<String, Object> further) {
     this.ledger = ledger;
     Map<String, Object> settings = new HashMap<>(further);
     settings.put("bootstrap.servers", cluster.bootstrapServers());
     settings.put("linger.ms", 10_000);
-    settings.put("max.block.ms", Cluster.WAIT_MS);
-    settings.put("delivery.timeout.ms", (int) Cluster.WAIT_MS);
+    settings.put("max.block.ms", Site.WAIT_MS);
+    settings.put("delivery.timeout.ms", (int) Site.WAIT_MS);
     producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
   }
 

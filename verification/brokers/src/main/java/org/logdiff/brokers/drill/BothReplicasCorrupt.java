@@ -11,7 +11,7 @@ import org.logdiff.brokers.server.Server;
 final class BothReplicasCorrupt implements Mishap {
   @Override
   public void whileStopped(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.stop(cluster.brokers);
     int onBoth = 1 + scene.random.nextInt(8);
     for (Server broker : cluster.brokers) {

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.logdiff.brokers.cluster.FolderStorage;
-import org.logdiff.brokers.server.Server;
 
 /** The settings of a drill's brokers. They differ from Kafka's defaults to be small and quick. */
 final class BrokerSettings {
@@ -43,11 +42,9 @@ final class BrokerSettings {
       """
       broker.heartbeat.interval.ms=500
       broker.session.timeout.ms=15000
-      controller.listener.names=CONTROLLER
       controller.quorum.fetch.timeout.ms=20000
       controller.quorum.request.timeout.ms=20000
       initial.broker.registration.timeout.ms=600000
-      listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
       """;
 
   private static final String TIERED =
@@ -70,26 +67,12 @@ final class BrokerSettings {
     return settings;
   }
 
-  static Map<String, String> withZooKeeper(Server broker, Server zooKeeper) {
-    Map<String, String> settings = common("");
-    settings.put("broker.id", Integer.toString(broker.id));
-    settings.put("listeners", "PLAINTEXT://" + broker.address);
-    settings.put("zookeeper.connect", zooKeeper.address);
-    settings.put("zookeeper.connection.timeout.ms", Long.toString(Cluster.WAIT_MS));
-    return settings;
+  static Map<String, String> withZooKeeper() {
+    return common("zookeeper.connection.timeout.ms=" + Site.WAIT_MS);
   }
 
-  static Map<String, String> withKraft(Server broker, int voter, String voterAddress) {
-    Map<String, String> settings = common(KRAFT);
-    boolean isVoter = broker.id == voter;
-    settings.put("node.id", Integer.toString(broker.id));
-    settings.put("process.roles", isVoter ? "broker,controller" : "broker");
-    settings.put("controller.quorum.voters", voter + "@" + voterAddress);
-    settings.put(
-        "listeners",
-        "PLAINTEXT://" + broker.address + (isVoter ? ",CONTROLLER://" + voterAddress : ""));
-    settings.put("advertised.listeners", "PLAINTEXT://" + broker.address);
-    return settings;
+  static Map<String, String> withKraft() {
+    return common(KRAFT);
   }
 
   static Map<String, String> tiered(Path storage, Path gate) {
@@ -98,14 +81,6 @@ final class BrokerSettings {
     settings.put("remote.log.storage.manager.class.path", FolderStorage.classPath());
     settings.put("rsm.config.folder", storage.toString());
     settings.put("rsm.config.gate", gate.toString());
-    return settings;
-  }
-
-  static Map<String, String> ofZooKeeper(Server zooKeeper) {
-    Map<String, String> settings =
-        parse("admin.enableServer=false\nclientPortAddress=127.0.0.1\npreAllocSize=64");
-    settings.put("clientPort", zooKeeper.address.substring(zooKeeper.address.indexOf(':') + 1));
-    settings.put("dataDir", zooKeeper.home().toString());
     return settings;
   }
 

@@ -17,7 +17,7 @@ final class CleanerFailed implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     for (TopicPartition partition : List.of(STILL_LIMITED, NO_LONGER_LIMITED)) {
       cluster.create(
@@ -36,7 +36,7 @@ final class CleanerFailed implements Mishap {
     cluster.configure(NO_LONGER_LIMITED.topic(), LIMIT + "1000000");
   }
 
-  private static void awaitFailure(Cluster cluster, TopicPartition partition, int times)
+  private static void awaitFailure(Site cluster, TopicPartition partition, int times)
       throws Exception {
     cluster.await(
         partition + " is uncleanable",
@@ -49,7 +49,7 @@ final class CleanerFailed implements Mishap {
 
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     scene.byHand.put("check-cleaner", () -> cluster.restart(cluster.broker));
     operator.diskFills(NO_LONGER_LIMITED.topic());
     scene.requireCarriedOut("check-cleaner");

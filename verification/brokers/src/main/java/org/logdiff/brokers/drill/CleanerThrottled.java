@@ -15,7 +15,7 @@ final class CleanerThrottled implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     cluster.configure(cluster.broker, THROTTLE + "=1.0");
     cluster.create(PRICES.topic(), 1, List.of(cluster.broker), "cleanup.policy=compact");

@@ -17,7 +17,7 @@ final class CleanupPolicyDiffers implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server broker = cluster.broker;
     cluster.brokers.forEach(each -> each.settings.put(POLICY, "compact"));
     cluster.startAll();
@@ -43,7 +43,7 @@ final class CleanupPolicyDiffers implements Mishap {
    */
   @Override
   public void verify(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.broker.settings.put(POLICY, "compact");
     cluster.restart(cluster.broker);
     String restore =

@@ -15,7 +15,7 @@ final class CoordinatorPartitionsAdded implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     try (Application application =
         new Application(

@@ -30,7 +30,7 @@ final class DeletedDuringBackup implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     create(cluster);
     try (Application application = scene.application()) {
@@ -58,7 +58,7 @@ final class DeletedDuringBackup implements Mishap {
         "collect ends with %d, and says: %s".formatted(result.status(), result.firstLine()));
   }
 
-  private static void create(Cluster cluster) throws Exception {
+  private static void create(Site cluster) throws Exception {
     cluster.create(IMAGES, PARTITIONS, List.of(cluster.broker), "segment.bytes=1048576");
   }
 

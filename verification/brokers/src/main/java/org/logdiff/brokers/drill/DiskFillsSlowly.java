@@ -23,7 +23,7 @@ final class DiskFillsSlowly implements Mishap {
   private static final TopicPartition CLICKS = new TopicPartition("clicks", 0);
   private static final TopicPartition SESSIONS = new TopicPartition("sessions", 0);
 
-  private Cluster cluster;
+  private Site cluster;
 
   @Override
   public void whileRunning(Scene scene) throws Exception {

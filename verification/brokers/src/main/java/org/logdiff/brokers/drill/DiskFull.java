@@ -19,7 +19,7 @@ final class DiskFull implements Mishap {
   /** Retention would delete the segments at once, so this run of the broker does not check it. */
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startWithoutRetention();
     cluster.create(METRICS.topic(), 1, List.of(cluster.broker), "retention.ms=3600000");
     try (Application application = scene.application()) {

@@ -32,7 +32,7 @@ final class DiskGone implements Mishap {
       DataFiles.delete(disk);
       Files.createDirectory(disk);
       if (!scene.cluster.setup.zooKeeper()) {
-        broker.format(Cluster.ID);
+        broker.format(Site.ID);
       }
     } else {
       Path unmounted = Files.move(disk, scene.cluster.directory.resolve("unmounted"));
@@ -47,6 +47,6 @@ final class DiskGone implements Mishap {
   }
 
   private static boolean lacksRemoteLogMetadata(Path logDir) {
-    return !Files.exists(logDir.resolve(Cluster.REMOTE_LOG_METADATA + "-0"));
+    return !Files.exists(logDir.resolve(Site.REMOTE_LOG_METADATA + "-0"));
   }
 }

@@ -20,7 +20,7 @@ final class DivergedInTheMiddle implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     writeUnder(scene, cluster.peers().get(0));
     disputed = LogFiles.lastBatch(cluster.broker, INVOICES);

@@ -52,7 +52,7 @@ record Drill(Setup setup, List<Mishaps> mishaps, long seed) {
     List<String> failures = new ArrayList<>();
     Verdict verdict = Verdict.NOTHING;
     boolean hasPeer = mishaps.stream().anyMatch(Mishaps::needsPeer);
-    try (Cluster cluster = prepared.copyTo(directory, setup, hasPeer)) {
+    try (Site cluster = prepared.copyTo(directory, setup, hasPeer)) {
       Scene scene =
           new Scene(
               cluster,
@@ -81,7 +81,7 @@ record Drill(Setup setup, List<Mishaps> mishaps, long seed) {
   }
 
   private Verdict play(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     List<Mishaps> order = mishaps.stream().sorted().toList();
     List<Mishap> happening = order.stream().map(Mishaps::create).toList();
     happening.forEach(mishap -> mishap.reserve(scene));

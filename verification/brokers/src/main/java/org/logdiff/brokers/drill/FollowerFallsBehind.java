@@ -17,7 +17,7 @@ import org.logdiff.brokers.server.Server;
 final class FollowerFallsBehind implements Mishap {
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server broker = cluster.broker;
     cluster.awaitCaughtUp(List.of(PROFILES.toString(), INVOICES.toString()));
     try (Application application = scene.application()) {

@@ -10,7 +10,7 @@ import org.logdiff.brokers.server.Server;
 final class FollowerStuckAtDamage implements Mishap {
   @Override
   public void whileStopped(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server leader = cluster.peers().get(0);
     int replicated = scene.ledger.of(INVOICES).size();
     try (Application application = scene.application()) {

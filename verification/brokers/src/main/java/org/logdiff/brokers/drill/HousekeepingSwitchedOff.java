@@ -16,7 +16,7 @@ final class HousekeepingSwitchedOff implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.broker.settings.putAll(
         Map.of(CLEANER, "false", SNAPSHOT_INTERVAL, "0", "metadata.log.segment.ms", "2000"));
     cluster.startAll();
@@ -29,7 +29,7 @@ final class HousekeepingSwitchedOff implements Mishap {
 
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server broker = cluster.broker;
     int snapshots = metadataFiles(cluster, ".checkpoint").size();
     scene.byHand.put(
@@ -51,7 +51,7 @@ final class HousekeepingSwitchedOff implements Mishap {
         "a snapshot is written", () -> metadataFiles(cluster, ".checkpoint").size() > snapshots);
   }
 
-  private static List<Path> metadataFiles(Cluster cluster, String ending) throws IOException {
+  private static List<Path> metadataFiles(Site cluster, String ending) throws IOException {
     return LogFiles.list(cluster.broker.home().resolve("__cluster_metadata-0"), ending);
   }
 }

@@ -20,11 +20,11 @@ import org.logdiff.brokers.server.Server;
 final class Judge {
   private static final TopicPartition CLOCK = new TopicPartition("retention-clock", 0);
 
-  private final Cluster cluster;
+  private final Site cluster;
   private final Ledger ledger;
   private final Warnings warnings;
 
-  Judge(Cluster cluster, Ledger ledger, Warnings warnings) {
+  Judge(Site cluster, Ledger ledger, Warnings warnings) {
     this.cluster = cluster;
     this.ledger = ledger;
     this.warnings = warnings;
@@ -69,7 +69,7 @@ final class Judge {
       cluster.lead(
           leader,
           partitions.keySet().stream()
-              .filter(each -> Cluster.ids(partitions.get(each).replicas()).contains(leader.id))
+              .filter(each -> Site.ids(partitions.get(each).replicas()).contains(leader.id))
               .collect(Collectors.toSet()));
       verdict = verdict.and(Verdict.of(ledger, consume(partitions.keySet()), warnings));
     }
@@ -80,7 +80,7 @@ final class Judge {
    * What the first retention check deletes is lost by the start too. A check has gone over all logs
    * once the next one has begun. Kafka 3.3 makes the first after 30 seconds.
    */
-  static void awaitRetention(Cluster cluster) throws Exception {
+  static void awaitRetention(Site cluster) throws Exception {
     cluster.create(
         CLOCK.topic(), 1, List.of(cluster.broker), "cleanup.policy=delete\nretention.ms=1");
     Ledger ticks = new Ledger();
@@ -129,7 +129,7 @@ final class Judge {
             "auto.offset.reset",
             "earliest",
             "default.api.timeout.ms",
-            (int) Cluster.WAIT_MS);
+            (int) Site.WAIT_MS);
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
       consumer.assign(partitions);

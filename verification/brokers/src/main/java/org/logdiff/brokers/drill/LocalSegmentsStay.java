@@ -26,7 +26,7 @@ final class LocalSegmentsStay implements Mishap {
 
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     try (Application application = scene.application()) {
       Path gate = Files.createFile(cluster.uploadGate());
       long firstWaiting = scene.ledger.of(TRACES).size();
@@ -61,7 +61,7 @@ final class LocalSegmentsStay implements Mishap {
     }
   }
 
-  private static void awaitGone(Cluster cluster, TopicPartition partition, long offset)
+  private static void awaitGone(Site cluster, TopicPartition partition, long offset)
       throws Exception {
     cluster.await(
         "offset " + offset + " of " + partition + " has left the disk",

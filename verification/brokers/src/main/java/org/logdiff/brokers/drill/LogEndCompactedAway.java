@@ -25,7 +25,7 @@ final class LogEndCompactedAway implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     cluster.create(PRICES.topic(), 1, List.of(cluster.broker), "");
     write(scene, KEYED_RECORDS);
@@ -71,7 +71,7 @@ final class LogEndCompactedAway implements Mishap {
   }
 
   /** The cleaner would keep the last batch of an idempotent producer. */
-  private static void writeWithoutKey(Cluster cluster) throws Exception {
+  private static void writeWithoutKey(Site cluster) throws Exception {
     try (KafkaProducer<String, String> producer =
         new KafkaProducer<>(
             Map.of("bootstrap.servers", cluster.bootstrapServers(), "enable.idempotence", false),
@@ -81,7 +81,7 @@ final class LogEndCompactedAway implements Mishap {
     }
   }
 
-  private static void awaitOnFollower(Cluster cluster, long offset) throws Exception {
+  private static void awaitOnFollower(Site cluster, long offset) throws Exception {
     Server follower = cluster.peers().get(0);
     cluster.await(
         follower.name() + " has offset " + offset,
@@ -97,7 +97,7 @@ final class LogEndCompactedAway implements Mishap {
         });
   }
 
-  private static long offsetsOutOfReach(Cluster cluster) throws Exception {
+  private static long offsetsOutOfReach(Site cluster) throws Exception {
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(
             Map.of("bootstrap.servers", cluster.bootstrapServers()),

@@ -17,7 +17,7 @@ final class MarkerLostOnAllReplicas implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     firstOffset = scene.ledger.of(PROFILES).size();
     try (Application application =

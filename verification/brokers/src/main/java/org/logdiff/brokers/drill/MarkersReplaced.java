@@ -23,7 +23,7 @@ final class MarkersReplaced implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     cluster.configure(PROFILES.topic(), "min.cleanable.dirty.ratio=0.01");
     int first = scene.ledger.of(PROFILES).size();

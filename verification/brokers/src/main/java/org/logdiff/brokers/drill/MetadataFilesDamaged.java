@@ -17,7 +17,7 @@ final class MetadataFilesDamaged implements Mishap {
   private static final String SNAPSHOT_BYTES = "metadata.log.max.record.bytes.between.snapshots";
 
   private Scene scene;
-  private Cluster cluster;
+  private Site cluster;
   private Path ofBroker;
   private Path ofVoter;
 

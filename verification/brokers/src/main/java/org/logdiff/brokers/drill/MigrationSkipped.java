@@ -2,6 +2,7 @@ package org.logdiff.brokers.drill;
 
 import java.util.List;
 import java.util.Map;
+import org.logdiff.brokers.cluster.Cluster;
 import org.logdiff.brokers.server.KafkaRelease;
 import org.logdiff.brokers.server.Server;
 
@@ -18,12 +19,13 @@ final class MigrationSkipped implements Mishap {
 
   @Override
   public void whileStopped(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server broker = cluster.broker;
     Map<String, String> earlierSettings = Map.copyOf(broker.settings);
     KafkaRelease earlierRelease = broker.release();
     broker.settings.keySet().removeIf(name -> name.matches("zookeeper\\..*|broker\\.id"));
-    broker.settings.putAll(BrokerSettings.withKraft(broker, broker.id, Server.freeAddress()));
+    broker.settings.putAll(BrokerSettings.withKraft());
+    broker.settings.putAll(Cluster.kraft(broker, broker.id, Server.freeAddress()));
     broker.install(KafkaRelease.current());
     scene.byHand.put(
         "migrate-first",

@@ -9,7 +9,7 @@ import org.logdiff.brokers.server.Server;
 final class MissedTombstones implements Mishap {
   @Override
   public void whileStopped(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server peer = cluster.peers().get(0);
     LogFiles.forgetCleanShutdown(cluster.broker);
     cluster.configure(PROFILES.topic(), "delete.retention.ms=100\nmin.cleanable.dirty.ratio=0.01");

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 final class MovedToOtherBroker implements Mishap {
   @Override
   public void whileStopped(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Path own = LogFiles.directory(cluster.broker, scene.take(EVENTS, PAYMENTS)).orElseThrow();
     cluster.stop(cluster.peers());
     Path moved =

@@ -45,7 +45,7 @@ final class NodeMisconfigured implements Mishap {
     Path cloned = Files.createDirectory(broker.home().resolve("d4"));
     Path meta = Files.copy(broker.logDirs().get(1).resolve(META), cloned.resolve(META));
     broker.setLogDirs(Stream.concat(broker.logDirs().stream(), Stream.of(blank, cloned)).toList());
-    scene.byHand.put("format-new-disk", () -> broker.format(Cluster.ID));
+    scene.byHand.put("format-new-disk", () -> broker.format(Site.ID));
     scene.byHand.put("remove-directory-id", () -> edit(meta, "(?m)^directory.id=.*\\R", ""));
   }
 

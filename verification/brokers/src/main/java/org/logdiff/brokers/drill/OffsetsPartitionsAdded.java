@@ -25,7 +25,7 @@ final class OffsetsPartitionsAdded implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     for (String group : GROUPS) {
       Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
@@ -83,8 +83,7 @@ final class OffsetsPartitionsAdded implements Mishap {
     }
   }
 
-  private static Map<TopicPartition, Long> offsetsOf(Cluster cluster, String group)
-      throws Exception {
+  private static Map<TopicPartition, Long> offsetsOf(Site cluster, String group) throws Exception {
     Map<TopicPartition, Long> offsets = new HashMap<>();
     cluster
         .admin()

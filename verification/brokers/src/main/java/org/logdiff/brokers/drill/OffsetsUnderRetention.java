@@ -18,7 +18,7 @@ final class OffsetsUnderRetention implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     cluster.admin().alterConsumerGroupOffsets(GROUP, COMMITTED).all().get();
     long commit = LogFiles.lastBatch(cluster.broker, OFFSETS).last();
@@ -29,7 +29,7 @@ final class OffsetsUnderRetention implements Mishap {
   /** "Have each group commit all its offsets again before a broker restarts." */
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     operator.checkBroker();
     scene.requireCarriedOut("compact-state-topic");
     cluster.admin().alterConsumerGroupOffsets(GROUP, offsets(cluster)).all().get();
@@ -42,7 +42,7 @@ final class OffsetsUnderRetention implements Mishap {
         offsets(scene.cluster).equals(COMMITTED), "a restart has cost the idle group its offset");
   }
 
-  private static Map<TopicPartition, OffsetAndMetadata> offsets(Cluster cluster) throws Exception {
+  private static Map<TopicPartition, OffsetAndMetadata> offsets(Site cluster) throws Exception {
     return cluster.admin().listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata().get();
   }
 }

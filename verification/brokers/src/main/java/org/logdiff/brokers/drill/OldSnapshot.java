@@ -15,7 +15,7 @@ final class OldSnapshot implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     EvidenceCopy.copyTree(cluster.broker.home(), snapshot(scene));
     cluster.startAll();
     cluster.create(REFUNDS.topic(), 1, List.of(cluster.broker), "");

@@ -32,7 +32,7 @@ final class Operator {
   private static final Pattern MOVED_FOLDER = Pattern.compile("((.+)-(\\d+))\\.\\w+");
 
   private final Scene scene;
-  private final Cluster cluster;
+  private final Site cluster;
 
   /** The gist of each answer whose plan has been followed, or is being followed. */
   private final Set<Set<String>> known = new HashSet<>();

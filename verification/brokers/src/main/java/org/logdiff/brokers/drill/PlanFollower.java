@@ -33,7 +33,7 @@ final class PlanFollower {
           " --no-unclean-election");
 
   private final Scene scene;
-  private final Cluster cluster;
+  private final Site cluster;
   private final Operator operator;
 
   /** Of the present step: whether the operator has done any of it, and has left any of it out. */
@@ -206,8 +206,8 @@ final class PlanFollower {
   }
 
   private static boolean canBeElected(Server broker, TopicPartitionInfo partition) {
-    return Cluster.ids(partition.isr()).contains(broker.id)
-        || (partition.elr() != null && Cluster.ids(partition.elr()).contains(broker.id));
+    return Site.ids(partition.isr()).contains(broker.id)
+        || (partition.elr() != null && Site.ids(partition.elr()).contains(broker.id));
   }
 
   /** In a drill, a replica or a controller can be on any broker. */

@@ -25,7 +25,7 @@ final class PowerFailure implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server peer = cluster.peers().get(0);
     cluster.startAll();
     write(scene, INVOICES, peer);
@@ -52,7 +52,7 @@ final class PowerFailure implements Mishap {
     if (hitsBoth) {
       return;
     }
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     operator.mayIStart(cluster.peers().get(0));
     cluster.await(
         "broker 1 is fenced", () -> cluster.admin().describeCluster().nodes().get().size() == 1);

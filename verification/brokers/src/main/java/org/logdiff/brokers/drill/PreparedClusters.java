@@ -57,25 +57,24 @@ final class PreparedClusters {
   }
 
   /** A copy of the prepared cluster in another directory. No server runs yet. */
-  Cluster copyTo(Path target, Setup setup, boolean hasPeer) throws Exception {
+  Site copyTo(Path target, Setup setup, boolean hasPeer) throws Exception {
     Path source = directory.resolve(setup + (hasPeer ? "-two-brokers" : ""));
     synchronized (locks.computeIfAbsent(source, any -> new Object())) {
       if (!Files.exists(source.resolve(LEDGER))) {
         DataFiles.delete(source);
-        try (Cluster cluster =
-            new Cluster(setup, hasPeer, Files.createDirectories(source), archives)) {
+        try (Site cluster = new Site(setup, hasPeer, Files.createDirectories(source), archives)) {
           prepare(cluster).write(source.resolve(LEDGER));
         }
       }
     }
     EvidenceCopy.copyTree(source, target);
-    return new Cluster(setup, hasPeer, target, archives);
+    return new Site(setup, hasPeer, target, archives);
   }
 
-  private Ledger prepare(Cluster cluster) throws Exception {
+  private Ledger prepare(Site cluster) throws Exception {
     if (!cluster.setup.zooKeeper()) {
       for (Server server : cluster.brokers) {
-        server.format(Cluster.ID);
+        server.format(Site.ID);
       }
     }
     cluster.startAll();
@@ -101,7 +100,7 @@ final class PreparedClusters {
     return ledger;
   }
 
-  private static void fillUnreplicated(Cluster cluster, Application application) throws Exception {
+  private static void fillUnreplicated(Site cluster, Application application) throws Exception {
     List<Server> alone = List.of(cluster.broker);
     cluster.create(ORDERS.topic(), 2, alone, "");
     cluster.create(EVENTS.topic(), 1, alone, "");
@@ -117,7 +116,7 @@ final class PreparedClusters {
     }
   }
 
-  private static void fillTiered(Cluster cluster, Application application) throws Exception {
+  private static void fillTiered(Site cluster, Application application) throws Exception {
     cluster.create(
         TRACES.topic(),
         1,

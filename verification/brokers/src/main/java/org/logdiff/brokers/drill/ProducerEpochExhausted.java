@@ -23,7 +23,7 @@ final class ProducerEpochExhausted implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     for (String topic : cluster.admin().listTopics().names().get()) {
       cluster.configure(topic, "segment.bytes=1048576"); // Kafka 4 does not start with less
@@ -61,7 +61,7 @@ final class ProducerEpochExhausted implements Mishap {
         () -> Files.readString(cluster.broker.output()).contains("Cannot fence producer"));
   }
 
-  private static void upgrade(Cluster cluster, String feature, int level) throws Exception {
+  private static void upgrade(Site cluster, String feature, int level) throws Exception {
     cluster
         .admin()
         .updateFeatures(
@@ -81,7 +81,7 @@ final class ProducerEpochExhausted implements Mishap {
                 .containsKey(feature));
   }
 
-  private static TransactionDescription describe(Cluster cluster) throws Exception {
+  private static TransactionDescription describe(Site cluster) throws Exception {
     return cluster.admin().describeTransactions(List.of(ID)).description(ID).get();
   }
 

@@ -19,7 +19,7 @@ final class RestoreFromBackup implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     partition = scene.take(ORDERS, PAYMENTS);
     String topic = partition.topic();
     cluster.startAll();

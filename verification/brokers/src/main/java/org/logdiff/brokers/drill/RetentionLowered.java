@@ -22,7 +22,7 @@ final class RetentionLowered implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     partition = scene.take(EVENTS, ARCHIVE, ORDERS, PAYMENTS);
     cluster.stop(List.of(cluster.broker)); // another mishap may run it without retention
     cluster.startAll();
@@ -40,7 +40,7 @@ final class RetentionLowered implements Mishap {
         });
   }
 
-  static void empty(Cluster cluster, String topic) throws Exception {
+  static void empty(Site cluster, String topic) throws Exception {
     cluster.configure(topic, "retention.ms=1000");
     for (TopicPartition each : cluster.partitions().keySet()) {
       if (each.topic().equals(topic)) {

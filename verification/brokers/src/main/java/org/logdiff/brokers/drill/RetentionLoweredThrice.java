@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 final class RetentionLoweredThrice implements Mishap {
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
 
     scene.byHand.put("check-retention", lower(cluster, operator, EVENTS));
     operator.exportDeletedSegments(EVENTS);
@@ -29,7 +29,7 @@ final class RetentionLoweredThrice implements Mishap {
   /**
    * @return what puts the setting back
    */
-  private static Scene.Act lower(Cluster cluster, Operator operator, TopicPartition partition)
+  private static Scene.Act lower(Site cluster, Operator operator, TopicPartition partition)
       throws Exception {
     cluster.startAll();
     cluster.configure(

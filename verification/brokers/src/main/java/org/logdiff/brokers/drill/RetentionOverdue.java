@@ -51,13 +51,13 @@ final class RetentionOverdue implements Mishap {
     LogFiles.backdate(broker, CLICKS);
   }
 
-  private static Server withoutChecks(Cluster cluster) throws Exception {
+  private static Server withoutChecks(Site cluster) throws Exception {
     cluster.startWithoutRetention();
     cluster.create(CLICKS.topic(), 1, List.of(cluster.broker), "");
     return cluster.broker;
   }
 
-  private static Server withoutFollower(Cluster cluster) throws Exception {
+  private static Server withoutFollower(Site cluster) throws Exception {
     cluster.startAll();
     Server peer = cluster.peers().get(0);
     cluster.create(CLICKS.topic(), 1, List.of(peer, cluster.broker), "min.insync.replicas=2");
@@ -66,7 +66,7 @@ final class RetentionOverdue implements Mishap {
   }
 
   /** The first move uses the throttle up, so that even the move of an empty log has to wait. */
-  private static Server duringMove(Cluster cluster) throws Exception {
+  private static Server duringMove(Site cluster) throws Exception {
     cluster.startAll();
     cluster.create(CLICKS.topic(), 1, List.of(cluster.broker), "");
     cluster.configure(cluster.broker, "replica.alter.log.dirs.io.max.bytes.per.second=1");

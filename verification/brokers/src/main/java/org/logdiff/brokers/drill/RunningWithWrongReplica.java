@@ -20,7 +20,7 @@ final class RunningWithWrongReplica implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server peer = cluster.peers().get(0);
     cluster.startAll();
     cluster.create(
@@ -44,7 +44,7 @@ final class RunningWithWrongReplica implements Mishap {
     cluster.await("the deleted group is back", () -> hasOffset(cluster));
   }
 
-  private static void commit(Cluster cluster, String group, int times) throws Exception {
+  private static void commit(Site cluster, String group, int times) throws Exception {
     for (int i = 1; i <= times; i++) {
       cluster
           .admin()
@@ -54,7 +54,7 @@ final class RunningWithWrongReplica implements Mishap {
     }
   }
 
-  private static boolean hasOffset(Cluster cluster) throws Exception {
+  private static boolean hasOffset(Site cluster) throws Exception {
     return !cluster
         .admin()
         .listConsumerGroupOffsets(GROUP)

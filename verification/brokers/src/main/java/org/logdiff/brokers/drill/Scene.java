@@ -17,7 +17,7 @@ final class Scene {
     void run() throws Exception;
   }
 
-  final Cluster cluster;
+  final Site cluster;
   final Ledger ledger;
   final Terminal terminal;
   final Random random;
@@ -43,7 +43,7 @@ final class Scene {
 
   private final Set<String> topicsTaken = new HashSet<>();
 
-  Scene(Cluster cluster, Ledger ledger, Terminal terminal, Random random) {
+  Scene(Site cluster, Ledger ledger, Terminal terminal, Random random) {
     this.cluster = cluster;
     this.ledger = ledger;
     this.terminal = terminal;

@@ -14,7 +14,7 @@ final class SegmentBytesLowered implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server broker = cluster.broker;
     cluster.startAll();
     cluster.create(
@@ -32,7 +32,7 @@ final class SegmentBytesLowered implements Mishap {
 
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     operator.deletedKeysAreBack();
     scene.requireCarriedOut("raise-segment-bytes");
     cluster.restart(cluster.broker);

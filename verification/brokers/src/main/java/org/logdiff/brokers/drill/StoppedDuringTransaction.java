@@ -18,7 +18,7 @@ final class StoppedDuringTransaction implements Mishap {
 
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.broker.settings.put(ABORT_INTERVAL, "3600000");
     cluster.startAll();
     cluster
@@ -48,7 +48,7 @@ final class StoppedDuringTransaction implements Mishap {
   /** The judge's record is served only if the ABORT marker has reached the partition. */
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Answer answer = operator.askStart(cluster.broker);
     scene.expect(
         answer.text().contains("Bring up broker 2 before"), "start does not put broker 2 first");

@@ -12,7 +12,7 @@ import java.util.Map;
 final class StoppedWithUncommittedTail implements Mishap {
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.startAll();
     cluster.configure(INVOICES.topic(), "min.insync.replicas=2");
     cluster.stop(List.of(cluster.broker));

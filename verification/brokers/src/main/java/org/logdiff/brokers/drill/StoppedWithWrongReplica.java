@@ -10,7 +10,7 @@ final class StoppedWithWrongReplica implements Mishap {
   @Override
   public void whileStopped(Scene scene) throws Exception {
     new MissedTombstones().whileStopped(scene);
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     cluster.start(List.of(cluster.broker));
     cluster.awaitInSync();
     // Broker 2 stops last, since it is the controller on KRaft.

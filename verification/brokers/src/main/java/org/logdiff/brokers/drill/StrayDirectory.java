@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 final class StrayDirectory implements Mishap {
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     TopicPartition partition = scene.take(EVENTS, ORDERS_1, ACCOUNTS, PAYMENTS);
     cluster.stop(List.of(cluster.broker));
     Path directory = LogFiles.directory(cluster.broker, partition).orElseThrow();

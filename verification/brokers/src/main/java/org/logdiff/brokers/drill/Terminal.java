@@ -40,7 +40,7 @@ final class Terminal {
       exit "$status"
       """;
 
-  private final Cluster cluster;
+  private final Site cluster;
   private final ClassArchives archives;
   private final Path tools;
   private final Path answers;
@@ -59,7 +59,7 @@ final class Terminal {
     void happen(Process command) throws Exception;
   }
 
-  Terminal(Cluster cluster, ClassArchives archives) throws IOException {
+  Terminal(Site cluster, ClassArchives archives) throws IOException {
     this.cluster = cluster;
     this.archives = archives;
     tools = new KafkaTools(cluster.directory.resolve("bin"), cluster.setup.kafka(), "").directory();
@@ -133,7 +133,7 @@ final class Terminal {
     process.getOutputStream().close();
     try {
       meanwhile.happen(process);
-      if (!process.waitFor(Cluster.WAIT_MS, TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(Site.WAIT_MS, TimeUnit.MILLISECONDS)) {
         throw new IOException("this command did not end: " + command);
       }
     } finally {

@@ -12,7 +12,7 @@ import org.logdiff.brokers.server.Server;
 final class UnreplicatedTail implements Mishap {
   @Override
   public void whileRunning(Scene scene) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server peer = cluster.peers().get(0);
     cluster.startAll();
     cluster.lead(cluster.broker, Set.of(INVOICES));

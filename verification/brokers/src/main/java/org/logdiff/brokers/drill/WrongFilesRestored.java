@@ -22,7 +22,7 @@ final class WrongFilesRestored implements Mishap {
 
   @Override
   public void respond(Scene scene, Operator operator) throws Exception {
-    Cluster cluster = scene.cluster;
+    Site cluster = scene.cluster;
     Server broker = cluster.broker;
 
     List<Scene.Act> restores = new ArrayList<>();
@@ -51,7 +51,7 @@ final class WrongFilesRestored implements Mishap {
     cluster.stop(List.of(broker));
     Path meta = broker.home().resolve("meta.properties");
     String own = Files.readString(meta);
-    Files.writeString(meta, own.replace(Cluster.ID, OTHER_ID));
+    Files.writeString(meta, own.replace(Site.ID, OTHER_ID));
     scene.byHand.put("write-cluster-id", () -> Files.writeString(meta, own));
     operator.forgetAnswers();
   }

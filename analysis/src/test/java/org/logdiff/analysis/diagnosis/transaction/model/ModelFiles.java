@@ -1,21 +1,18 @@
 package org.logdiff.analysis.diagnosis.transaction.model;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.NoOpRecord;
@@ -23,16 +20,21 @@ import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.RegisterBrokerRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
-import org.apache.kafka.common.record.internal.ControlRecordType;
-import org.apache.kafka.common.record.internal.EndTransactionMarker;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.coordinator.transaction.TransactionLog;
 import org.logdiff.analysis.diagnosis.transaction.model.ModelLog.Batch;
+import org.logdiff.analysis.diagnosis.transaction.model.ModelLog.Kind;
 import org.logdiff.analysis.diagnosis.transaction.model.ModelLog.View;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.analysis.evidence.witness.InternalLog;
+import org.logdiff.analysis.model.BatchHeader;
+import org.logdiff.analysis.model.Codec;
+import org.logdiff.analysis.model.EndMarker;
+import org.logdiff.analysis.model.ModelBatch;
+import org.logdiff.analysis.model.ModelRecord;
+import org.logdiff.analysis.model.Outcome;
+import org.logdiff.analysis.model.ReplicaBytes;
+import org.logdiff.analysis.model.SegmentState;
 import org.logdiff.format.internal.TransactionLogRecord;
 
 /** Writes what the model's brokers have at this moment, with Kafka's own classes. */
@@ -70,101 +72,68 @@ record ModelFiles(ModelCluster cluster, Path root, boolean isCompacted) {
   View copy(int node, ModelLog log) throws IOException {
     View view = log.viewOf(node);
     Path directory = Files.createDirectories(logDir(node).resolve(log.name.toString()));
-    List<Long> bases = view.segmentBases();
-    for (int s = 0; s < bases.size(); s++) {
-      long base = bases.get(s);
-      segment(directory, view, base, s + 1 < bases.size() ? bases.get(s + 1) : Long.MAX_VALUE);
-      if (base > 0) {
-        Files.write(directory.resolve("%020d.snapshot".formatted(base)), snapshot(view, base));
-      }
+    for (Map.Entry<String, byte[]> file :
+        ReplicaBytes.ofAppended(
+                batchesOf(view, 0), view.segmentBases(), view.startOffset(), view.leaderEpochs())
+            .entrySet()) {
+      Files.write(directory.resolve(file.getKey()), file.getValue());
     }
-    StringBuilder epochs = new StringBuilder("0\n" + view.leaderEpochs().size() + "\n");
-    view.leaderEpochs().forEach((epoch, start) -> epochs.append(epoch + " " + start + "\n"));
-    Files.writeString(directory.resolve("leader-epoch-checkpoint"), epochs);
     return view;
   }
 
-  private void segment(Path directory, View view, long from, long until) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    for (Batch batch : view.batches()) {
-      if (from <= batch.offset() && batch.offset() < until) {
-        bytes.write(bytesOf(batch));
-      }
-    }
-    Files.write(directory.resolve("%020d.log".formatted(from)), bytes.toByteArray());
-    Files.write(directory.resolve("%020d.index".formatted(from)), new byte[0]);
-    Files.write(directory.resolve("%020d.timeindex".formatted(from)), new byte[0]);
+  private List<ModelBatch> batchesOf(View view, long fromOffset) {
+    return view.batches().stream()
+        .filter(batch -> batch.offset() >= fromOffset)
+        .map(this::written)
+        .toList();
   }
 
-  private byte[] bytesOf(Batch batch) {
-    SimpleRecord record =
-        isCompacted
-            ? new SimpleRecord(
-                batch.timestampMs(),
-                keyOf(batch).getBytes(StandardCharsets.UTF_8),
-                valueOf(batch).getBytes(StandardCharsets.UTF_8))
-            : new SimpleRecord(batch.timestampMs(), null, new byte[1]);
-    byte[] bytes =
-        switch (batch.kind()) {
-          case STATE ->
-              (batch.state() instanceof TransactionLogRecord.State state
-                      ? new InternalLog().state(batch.offset(), batch.timestampMs(), state)
-                      : new InternalLog()
-                          .record(
-                              batch.offset(),
-                              batch.timestampMs(),
-                              TransactionLog.keyToBytes(ModelCluster.idOf(batch)),
-                              null))
-                  .bytes();
-          case PLAIN ->
-              bytesOf(MemoryRecords.withRecords(batch.offset(), Compression.NONE, record));
-          case DATA ->
-              bytesOf(
-                  MemoryRecords.withTransactionalRecords(
-                      batch.offset(),
-                      Compression.NONE,
-                      batch.producerId(),
-                      (short) batch.epoch(),
-                      0,
-                      0,
-                      record));
-          case COMMIT, ABORT ->
-              bytesOf(
-                  MemoryRecords.withEndTransactionMarker(
+  private ModelBatch written(Batch batch) {
+    BatchHeader header =
+        new BatchHeader(
+            batch.offset(),
+            batch.offset(),
+            batch.leaderEpoch(),
+            batch.producerId(),
+            (short) batch.epoch(),
+            batch.kind() == Kind.DATA ? 0 : BatchHeader.NO_SEQUENCE,
+            batch.kind() == Kind.DATA || batch.isMarker(),
+            batch.isMarker(),
+            Codec.NONE,
+            batch.timestampMs(),
+            OptionalLong.empty());
+    return switch (batch.kind()) {
+      case STATE -> ModelBatch.encodedAs(header, bytesOfState(batch));
+      case PLAIN, DATA ->
+          ModelBatch.data(
+              header,
+              List.of(
+                  new ModelRecord(
                       batch.offset(),
                       batch.timestampMs(),
-                      0,
-                      batch.producerId(),
-                      (short) batch.epoch(),
-                      new EndTransactionMarker(
-                          ControlRecordType.valueOf(batch.kind().name()),
-                          batch.coordinatorEpoch())));
-        };
+                      isCompacted ? keyOf(batch) : null,
+                      valueOf(batch))));
+      case COMMIT ->
+          ModelBatch.marker(header, new EndMarker(Outcome.COMMIT, batch.coordinatorEpoch()));
+      case ABORT ->
+          ModelBatch.marker(header, new EndMarker(Outcome.ABORT, batch.coordinatorEpoch()));
+    };
+  }
+
+  private static byte[] bytesOfState(Batch batch) {
+    InternalLog log =
+        batch.state() instanceof TransactionLogRecord.State state
+            ? new InternalLog().state(batch.offset(), batch.timestampMs(), state)
+            : new InternalLog()
+                .record(
+                    batch.offset(),
+                    batch.timestampMs(),
+                    TransactionLog.keyToBytes(ModelCluster.idOf(batch)),
+                    null);
+    byte[] bytes = log.bytes();
     // The partition leader epoch lies outside the checksum.
     ByteBuffer.wrap(bytes).putInt(12, batch.leaderEpoch());
     return bytes;
-  }
-
-  private static byte[] bytesOf(MemoryRecords records) {
-    byte[] bytes = new byte[records.sizeInBytes()];
-    records.buffer().get(bytes);
-    return bytes;
-  }
-
-  /** It has only the producers with an open transaction. */
-  private static byte[] snapshot(View view, long offset) {
-    Map<Long, List<Batch>> open = view.openBelow(offset);
-    ByteBuffer file = ByteBuffer.allocate(10 + 46 * open.size());
-    file.putShort((short) 1).putInt(0).putInt(open.size());
-    for (List<Batch> batches : open.values()) {
-      Batch last = batches.get(batches.size() - 1);
-      file.putLong(last.producerId()).putShort((short) last.epoch()).putInt(0);
-      file.putLong(last.offset()).putInt(0).putLong(last.timestampMs()).putInt(0);
-      file.putLong(batches.get(0).offset());
-    }
-    CRC32C crc = new CRC32C();
-    crc.update(file.array(), 6, file.capacity() - 6);
-    return file.putInt(2, (int) crc.getValue()).array();
   }
 
   /** Copies a broker's checkpoints. */
@@ -182,11 +151,10 @@ record ModelFiles(ModelCluster cluster, Path root, boolean isCompacted) {
                     + " "
                     + log.name.partition()
                     + " "
-                    + offset.applyAsLong(log.viewOf(node))
-                    + "\n")
+                    + offset.applyAsLong(log.viewOf(node)))
             .toList();
     Path file = logDir(node).resolve(name);
-    Files.writeString(file, "0\n" + lines.size() + "\n" + String.join("", lines));
+    Files.writeString(file, ReplicaBytes.checkpointText(lines));
     Files.setLastModifiedTime(file, FileTime.fromMillis(cluster.now));
   }
 
@@ -291,7 +259,10 @@ record ModelFiles(ModelCluster cluster, Path root, boolean isCompacted) {
       throws IOException {
     View view = log.view();
     Path directory = Files.createDirectories(logDir(node).resolve(log.name.toString()));
-    segment(directory, view, view.startOffset(), Long.MAX_VALUE);
+    Files.write(
+        directory.resolve("%020d.log".formatted(view.startOffset())),
+        new SegmentState(view.startOffset(), batchesOf(view, view.startOffset()), List.of())
+            .logBytes());
     long fromMs = cluster.clockOf(OWN_HOST);
     cluster.now++;
     FetchedReplica manifest =

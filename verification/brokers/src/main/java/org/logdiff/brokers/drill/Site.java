@@ -18,11 +18,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -30,15 +27,20 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.logdiff.brokers.cluster.Cluster;
+import org.logdiff.brokers.cluster.ClusterSettings;
+import org.logdiff.brokers.cluster.Control;
 import org.logdiff.brokers.cluster.Waiting;
 import org.logdiff.brokers.server.ClassArchives;
+import org.logdiff.brokers.server.KafkaRelease;
 import org.logdiff.brokers.server.Server;
 
 /**
- * The servers of one drill. Broker 1 suffers the mishaps. Broker 2 exists only if a mishap needs a
- * second replica, and then it is also the KRaft controller.
+ * The {@link Cluster} of one drill, and what mishaps do with it. Broker 1 suffers the mishaps.
+ * Broker 2 exists only if a mishap needs a second replica, and then it is also the KRaft
+ * controller.
  */
-final class Cluster implements AutoCloseable {
+final class Site implements AutoCloseable {
   static final long WAIT_MS = Server.WAIT_MS;
 
   static final String ID = "ZHJpbGxzLW9mLWxvZ2RpZg";
@@ -48,33 +50,33 @@ final class Cluster implements AutoCloseable {
   final Setup setup;
   final Path directory;
   final Server broker;
-  final List<Server> brokers = new ArrayList<>();
-  private final Server zooKeeper;
+  final List<Server> brokers;
+  private final Cluster nodes;
   private Admin admin;
 
-  Cluster(Setup setup, boolean hasPeer, Path directory, ClassArchives archives) {
+  Site(Setup setup, boolean hasPeer, Path directory, ClassArchives archives) throws IOException {
     this.setup = setup;
     this.directory = directory;
-    zooKeeper = new Server(0, Server.ZOOKEEPER, directory, setup.kafka(), archives);
-    zooKeeper.settings.putAll(BrokerSettings.ofZooKeeper(zooKeeper));
-    int count = hasPeer ? 2 : 1;
-    String voterAddress = Server.freeAddress();
-    for (int id = 1; id <= count; id++) {
-      Server server = new Server(id, "kafka" + id, directory, setup.kafka(), archives);
-      server.settings.putAll(
-          setup.zooKeeper()
-              ? BrokerSettings.withZooKeeper(server, zooKeeper)
-              : BrokerSettings.withKraft(server, count, voterAddress));
-      if (setup.tiered()) {
-        server.settings.putAll(BrokerSettings.tiered(remoteStorage(), uploadGate()));
-      }
-      server.setLogDirs(
-          setup.jbod() && id == 1
-              ? Stream.of("d0", "d1", "d2").map(server.home()::resolve).toList()
-              : List.of(server.home()));
-      brokers.add(server);
+    Map<String, String> settings =
+        setup.zooKeeper() ? BrokerSettings.withZooKeeper() : BrokerSettings.withKraft();
+    if (setup.tiered()) {
+      settings.putAll(BrokerSettings.tiered(remoteStorage(), uploadGate()));
     }
-    broker = brokers.get(0);
+    List<Integer> ids = hasPeer ? List.of(1, 2) : List.of(1);
+    KafkaRelease release = setup.kafka();
+    nodes =
+        new Cluster(
+            directory,
+            new ClusterSettings(null, 2, settings, Map.of()),
+            new KafkaRelease(release.version(), release.classPath(), setup.zooKeeper()),
+            ids,
+            setup.zooKeeper() ? Cluster.CONTROLLER : ids.getLast(),
+            archives);
+    brokers = nodes.brokers();
+    broker = brokers.getFirst();
+    if (setup.jbod()) {
+      broker.setLogDirs(Stream.of("d0", "d1", "d2").map(broker.home()::resolve).toList());
+    }
   }
 
   Path remoteStorage() {
@@ -128,7 +130,7 @@ final class Cluster implements AutoCloseable {
     }
     for (Server server : wanted) {
       if (server.settings.containsKey("zookeeper.connect")) {
-        zooKeeper.start();
+        nodes.node(Cluster.CONTROLLER).start();
       }
       server.start();
     }
@@ -174,7 +176,9 @@ final class Cluster implements AutoCloseable {
 
   void stopAll() throws IOException, InterruptedException {
     stop(brokers);
-    zooKeeper.stop();
+    if (setup.zooKeeper()) {
+      nodes.node(Cluster.CONTROLLER).stop();
+    }
   }
 
   void crash(Server server) throws IOException {
@@ -242,7 +246,9 @@ final class Cluster implements AutoCloseable {
       throws ExecutionException, InterruptedException {
     for (long waitedMs = 0; ; waitedMs += POLL_MS) {
       try {
-        return describeListedTopics();
+        Map<TopicPartition, TopicPartitionInfo> partitions = new TreeMap<>(Ledger.BY_NAME);
+        partitions.putAll(new Control(admin()).partitions());
+        return partitions;
       } catch (ExecutionException e) {
         // One broker can list a new or a deleted topic that the next broker does not know.
         if (!(e.getCause() instanceof UnknownTopicOrPartitionException) || waitedMs >= WAIT_MS) {
@@ -251,19 +257,6 @@ final class Cluster implements AutoCloseable {
       }
       Thread.sleep(POLL_MS);
     }
-  }
-
-  private Map<TopicPartition, TopicPartitionInfo> describeListedTopics()
-      throws ExecutionException, InterruptedException {
-    Set<String> names =
-        admin().listTopics(new ListTopicsOptions().listInternal(true)).names().get();
-    Map<TopicPartition, TopicPartitionInfo> partitions = new TreeMap<>(Ledger.BY_NAME);
-    for (TopicDescription topic : admin().describeTopics(names).allTopicNames().get().values()) {
-      for (TopicPartitionInfo partition : topic.partitions()) {
-        partitions.put(new TopicPartition(topic.name(), partition.partition()), partition);
-      }
-    }
-    return partitions;
   }
 
   /** Until every replica on a running broker is in the ISR, and has its directory. */
@@ -350,10 +343,7 @@ final class Cluster implements AutoCloseable {
         topic + " is created",
         () -> {
           try {
-            admin()
-                .createTopics(Set.of(new NewTopic(topic, assignment).configs(config)))
-                .all()
-                .get();
+            new Control(admin()).createTopic(topic, assignment, config);
           } catch (ExecutionException e) {
             if (!(e.getCause() instanceof TopicExistsException)) {
               throw e;
@@ -372,7 +362,7 @@ final class Cluster implements AutoCloseable {
         topic + " is deleted",
         () -> {
           if (admin().listTopics().names().get().contains(topic)) {
-            admin().deleteTopics(Set.of(topic)).all().get();
+            new Control(admin()).deleteTopic(topic);
             return false;
           }
           return running().stream()
@@ -442,9 +432,6 @@ final class Cluster implements AutoCloseable {
   @Override
   public void close() throws IOException {
     forgetBrokers();
-    for (Server server : brokers) {
-      server.kill();
-    }
-    zooKeeper.kill();
+    nodes.close();
   }
 }
