@@ -39,6 +39,7 @@
     <test.jvm>-Xms512m -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <!-- The JUnit tags that are left out. Effort, in samples, explains them. -->
     <test.excluded>slow,long,external</test.excluded>
+    <test.included/>
     <jose4j.version>0.9.7</jose4j.version>
     <kafka.version>4.4.0</kafka.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -282,6 +283,7 @@
           <version>3.7.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
+            <groups>${test.included}</groups>
             <excludedGroups>${test.excluded}</excludedGroups>
             <!-- The program sees to its locale itself, where it starts. -->
             <argLine>-Duser.language=en -Duser.country=US ${test.jvm}</argLine>
@@ -301,6 +303,7 @@
           <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm}</argLine>
+            <groups>${test.included}</groups>
             <excludedGroups>${test.excluded}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -374,7 +377,7 @@
 
   <profiles>
     <profile>
-      <!-- All tests, also with the seeds that the ordinary build leaves out: see .ci/run. -->
+      <!-- The tier of .ci/run. -->
       <id>remaining</id>
       <activation>
         <property>
@@ -382,11 +385,24 @@
         </property>
       </activation>
       <properties>
-        <test.excluded/>
+        <test.excluded>long</test.excluded>
       </properties>
     </profile>
     <profile>
-      <!-- All tests, with all their cases: see tools/nightly. -->
+      <!-- Only the tests that .ci/run leaves out: see tools/nightly. -->
+      <id>long</id>
+      <activation>
+        <property>
+          <name>logdiff.long</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded/>
+        <test.included>long</test.included>
+      </properties>
+    </profile>
+    <profile>
+      <!-- All tests with all their cases, before a release: see tools/nightly. -->
       <id>thorough</id>
       <activation>
         <property>

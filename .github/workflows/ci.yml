@@ -34,11 +34,7 @@ jobs:
   nightly:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
-    strategy:
-      fail-fast: false
-      matrix:
-        part: [thorough, campaigns, drills, trials, watch, fuzz]
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7
         with:
@@ -47,15 +43,13 @@ jobs:
         with:
           cache: maven
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends busybox prometheus shellcheck strace tmux zsh
-      - run: tools/nightly "$RUNNER_TEMP/nightly" "$PART"
-        env:
-          PART: ${{ matrix.part }}
+      - run: tools/nightly "$RUNNER_TEMP/nightly"
       - if: always()
-        run: cat "$RUNNER_TEMP/nightly/summary.txt" >>"$GITHUB_STEP_SUMMARY"
+        run: cat "$RUNNER_TEMP"/nightly/*/*.result >>"$GITHUB_STEP_SUMMARY"
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: nightly-${{ matrix.part }}
+          name: nightly
           path: |
-            ${{ runner.temp }}/nightly/*.log
-            ${{ runner.temp }}/nightly/fuzz/found
+            ${{ runner.temp }}/nightly/*/*.log
+            ${{ runner.temp }}/nightly/*/fuzz/found

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds this module, resolves the jars of the Kafka releases, and runs a program of it.
+# Builds the project if it has changed, resolves the jars of the Kafka releases, and runs a program of it.
 #   verification/brokers/launch.sh PATTERN CLASS [ARGUMENT...]
 # PATTERN selects the folders in releases whose jars are needed, and CLASS lies below org.logdiff.brokers.
 # tools/capture-samples and tools/drill call this.
@@ -9,9 +9,7 @@ pattern=$1
 program=$2
 shift 2
 target="$PWD/verification/brokers/target"
-mkdir -p "$target"
-mvn -q -B -pl verification/brokers -am compile dependency:build-classpath \
-  -Dspotless.check.skip -Dmdep.includeScope=compile -Dmdep.outputFile=target/capture-classpath
+tools/build-verification
 properties=("-Dlogdiff.launcher=${LOGDIFF:-$PWD/bin/logdiff}")
 for pom in verification/brokers/releases/$pattern/pom.xml; do
   release="$(basename "$(dirname "$pom")")"
@@ -27,4 +25,4 @@ if "$python" -c 'import confluent_kafka' 2>/dev/null; then
   properties+=("-Dlogdiff.python=$python")
 fi
 exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m "${properties[@]}" \
-  -cp "$target/classes:$(cat "$target/capture-classpath")" "org.logdiff.brokers.$program" "$@"
+  -cp "$target/classes:$(cat "$target/verification-classpath")" "org.logdiff.brokers.$program" "$@"

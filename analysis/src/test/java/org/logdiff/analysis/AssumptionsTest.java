@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 
 /** No replica is called correct because of a default, or because a witness was set aside. */
 class AssumptionsTest {
@@ -42,6 +44,7 @@ class AssumptionsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void aRetentionThatOnlyThePropertiesFilesSetDoesNoHarm() {
     RealLivesCampaign.judge(-80, 80, EnumSet.of(Knowledge.METADATA, Knowledge.BROKER_LOGS))
         .values()
@@ -148,6 +151,7 @@ class AssumptionsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void inOrdinaryLivesTheAskedRetentionDecidesAsMuchAsTheLoggedOne() {
     Map<Knowledge, Tally> tallies =
         RealLivesCampaign.judge(

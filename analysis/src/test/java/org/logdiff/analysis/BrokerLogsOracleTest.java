@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /**
@@ -108,6 +110,7 @@ class BrokerLogsOracleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"2.8.2", "3.9.1", "4.4.0"})
+  @Tag(Effort.SLOW)
   void noMissingLinesMakeAWrongReplicaCorrect(String release) throws IOException {
     Map<String, String> whole = files(release);
     for (int seed = 0; seed < Integer.getInteger("logdiff.holes", 25); seed++) {

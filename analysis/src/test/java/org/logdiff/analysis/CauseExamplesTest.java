@@ -13,12 +13,14 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Reading;
+import org.logdiff.samples.Effort;
 
 /**
  * Replays the example in each cause's Javadoc as a {@link WrittenCase}, and checks the rest of that
@@ -46,6 +48,7 @@ class CauseExamplesTest {
 
   @ParameterizedTest
   @MethodSource("causes")
+  @Tag(Effort.SLOW)
   void theExampleIsTrue(String cause) {
     String source = source(cause);
     String listed = source("cause/KnownCauses") + source("outcome/OutcomeRules");

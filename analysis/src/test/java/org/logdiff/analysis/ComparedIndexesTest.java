@@ -30,6 +30,7 @@ import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -60,6 +61,7 @@ class ComparedIndexesTest {
   @TempDir Path folder;
 
   @Test
+  @Tag(Effort.SLOW)
   void theComparisonFindsWhatCheckFindsWhereverItsChunksEnd() throws IOException {
     Random random = new Random(Long.getLong("logdiff.seed", 1));
     writeLongLogs(random);

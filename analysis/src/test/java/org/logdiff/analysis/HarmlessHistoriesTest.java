@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -31,6 +32,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.SegmentScanner;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.samples.Effort;
 
 /**
  * Lives after which a sound replica is easily blamed, or a wrong one trusted. {@link
@@ -51,6 +53,7 @@ class HarmlessHistoriesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("shortestHistories")
+  @Tag(Effort.SLOW)
   void holds(String title, String property, long seed, String history) {
     if (Stream.of(Knowledge.values()).anyMatch(knowledge -> knowledge.name().equals(property))) {
       RealLife life = new RealLife(History.history(history), seed);

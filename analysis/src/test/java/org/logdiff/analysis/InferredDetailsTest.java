@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ import org.logdiff.analysis.diagnosis.assess.FindingDetail.Assumption;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.samples.Effort;
 
 /** Histories in which another offset, outage, producer or replica fits the files too. */
 class InferredDetailsTest {
@@ -23,6 +25,7 @@ class InferredDetailsTest {
    */
   @ParameterizedTest
   @ValueSource(longs = {10308, 46011, 66112, 1022, 2411, -294})
+  @Tag(Effort.SLOW)
   void noOffsetAndNoOutageIsFalse(long seed) {
     for (Knowledge knowledge : Knowledge.values()) {
       if (knowledge != Knowledge.ONE_FORGOTTEN) {

@@ -218,6 +218,7 @@ class LossLawTest {
         "lost-aborts --records-per-batch 10 --producers 3",
         "lost-commits --records-per-batch 10 --producers 3"
       })
+  @Tag(Effort.LONG)
   void inGeneratedOutages(String shape, @TempDir Path directory) throws IOException {
     GenerateReplicas.generate(
         GenerateReplicas.options(

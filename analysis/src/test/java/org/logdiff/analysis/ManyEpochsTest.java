@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 @Isolated("counts what the whole program reads")
@@ -19,6 +21,7 @@ class ManyEpochsTest {
   @TempDir Path directory;
 
   @Test
+  @Tag(Effort.SLOW)
   void theLogsAreNotReadAgainForEachLeaderEpoch() throws IOException {
     long few = bytesRead(3);
     long many = bytesRead(100);

@@ -19,7 +19,7 @@ import org.logdiff.samples.Effort;
 class MixedFaultsTest {
   @Test
   void noReplicaIsJudgedAgainstWhatTheProducersWereTold() {
-    int count = Effort.of(60, 1000);
+    int count = Math.max(7, Effort.of(60));
 
     MixedFaultsCampaign campaign = new MixedFaultsCampaign(LongStream.range(0, count));
 

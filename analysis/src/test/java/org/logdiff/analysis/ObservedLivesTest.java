@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 
 /**
  * Compares the model's histories without their metadata log, but with what runs would have seen of
@@ -52,6 +54,7 @@ class ObservedLivesTest {
       """;
 
   @Test
+  @Tag(Effort.SLOW)
   void observationsAddNoHarmAndDecideMore() {
     List<String> harm = new ArrayList<>();
     int openWithout = 0;

@@ -19,7 +19,7 @@ class OneFaultLawTest {
   private static void holdsFor(Stream<Fault> drawn) {
     List<Fault> faults = drawn.toList();
     OneFaultCampaign campaign =
-        new OneFaultCampaign(faults, LongStream.range(0, (long) faults.size() * Effort.of(8, 100)));
+        new OneFaultCampaign(faults, LongStream.range(0, (long) faults.size() * Effort.of(8)));
     assertEquals(List.of(), campaign.violations());
     assertFalse(campaign.of(Count.DIFFERENT).isEmpty());
   }

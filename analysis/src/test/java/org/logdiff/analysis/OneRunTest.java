@@ -63,11 +63,12 @@ class OneRunTest {
   @Test
   @Tag(Effort.SLOW)
   void noValueThatShouldExistIsGoneFromBothTheLogAndTheSavedValues() {
-    assertEquals(Map.of(), OneRunCampaign.of(RealLife::of, 0, Effort.of(80, 3000)).failures);
+    assertEquals(Map.of(), OneRunCampaign.of(RealLife::of, 0, Effort.of(80)).failures);
   }
 
   @ParameterizedTest
   @EnumSource
+  @Tag(Effort.SLOW)
   void aBrokerThatWasKilledInATransactionIsRepaired(InterruptedTransaction ending) {
     long firstBroken =
         LongStream.range(0, 20)
@@ -83,12 +84,14 @@ class OneRunTest {
 
   /** A replica that is only at risk is rebuilt beside the one that has the values. */
   @Test
+  @Tag(Effort.SLOW)
   void aReplicaWithoutExtraValuesMayNeedARebuildToo() {
     assertEquals(Map.of(), OneRunCampaign.of(RealLife::of, 315, 1).failures);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {DELETED, LOST_IN_ELECTION, BOTH})
+  @Tag(Effort.SLOW)
   void everyCauseEndsWithTheRightData(String history) {
     OneRunCampaign campaign = OneRunCampaign.of(any -> life(history), SEED, 1);
 

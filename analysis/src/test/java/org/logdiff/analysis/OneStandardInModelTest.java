@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.command.examination.ReplicaExamination;
@@ -65,6 +66,7 @@ class OneStandardInModelTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag(Effort.SLOW)
   void afterAFaultOfAFile(int seed) throws IOException {
     for (FileFault fault : FAULTS) {
       judge(OneFault.of(fault, FileFault.Place.values()[(seed + 1) % 3], seed), fault.name());
@@ -73,6 +75,7 @@ class OneStandardInModelTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag(Effort.SLOW)
   void afterAnOutage(int seed) throws IOException {
     for (OneFault.Race race : OneFault.Race.values()) {
       judge(OneFault.of(race, seed), race.name());
@@ -81,6 +84,7 @@ class OneStandardInModelTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag(Effort.SLOW)
   void withoutAFault(int seed) throws IOException {
     judge(OneFault.healthy(seed), "healthy");
   }

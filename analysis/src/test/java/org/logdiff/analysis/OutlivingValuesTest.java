@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.format.Bytes;
+import org.logdiff.samples.Effort;
 
 /** What counts as a value that outlives its tombstone, and what a copy can only seem to show. */
 class OutlivingValuesTest {
@@ -60,6 +62,7 @@ class OutlivingValuesTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void moreKeysThanTheMemoryHoldsAreAllListed() {
     int count = 30_000;
     String history =

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,7 @@ class PartitionDirectoriesTest {
     "1693,123",
     "1841,123"
   })
+  @Tag(Effort.SLOW)
   void anUnrecordedTimeWithoutALeaderIsNamed(long seed, String brokers) {
     RealLife life = new RealLife(MixedFaults.draw(seed).history(), seed);
 
@@ -79,7 +81,7 @@ class PartitionDirectoriesTest {
   @Test
   void correctIsNeverWithdrawnFromAnAnswerWithoutAnAssumption() {
     int judged = 0;
-    for (long seed = 100; seed < 100 + Effort.of(120, 1000); seed++) {
+    for (long seed = 100; seed < 100 + Math.max(15, Effort.of(120, 1000)); seed++) {
       RealLife life = new RealLife(MixedFaults.draw(seed).history(), seed);
       PartitionReport bare = compare(life, PARTITION_DIRECTORIES);
       if (bare.verdict() == Verdict.INCONSISTENT && !Trust.of(bare).right().isEmpty()) {

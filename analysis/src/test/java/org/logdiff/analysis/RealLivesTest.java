@@ -22,7 +22,7 @@ import org.logdiff.samples.Effort;
 
 /** The first lives of {@link RealLivesCampaign}, which shows and shortens what fails here. */
 class RealLivesTest {
-  private static final int LIVES = Effort.of(300, 300);
+  private static final int LIVES = Effort.of(300);
 
   private static Map<Knowledge, Tally> tallies;
 
@@ -70,7 +70,7 @@ class RealLivesTest {
   }
 
   @Test
-  @Tag(Effort.SLOW)
+  @Tag(Effort.LONG)
   void eachKindOfHintAtAnOffsetIsRight19TimesIn20() {
     HintCount all = new HintCount();
     tallies.values().forEach(tally -> all.add(tally.hints));
@@ -86,7 +86,7 @@ class RealLivesTest {
     Tally tally = new Tally();
     LongStream.iterate(0, seed -> seed + 1)
         .filter(ManyProducers::losesMarker)
-        .limit(Effort.of(40, 40))
+        .limit(Effort.of(40))
         .forEach(seed ->
             tally.add(
                 seed,

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.samples.Effort;
 
 /** However lost markers are grouped later, their fingerprints mute all of them, and no others. */
 class RegroupedMarkersTest {
@@ -32,6 +34,7 @@ class RegroupedMarkersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 5, 11, 12, 70, 1000, 20_000})
+  @Tag(Effort.SLOW)
   void theLastingFingerprintsOfAllGroupsMuteJustTheirMarkers(int count) {
     Random random = new Random(count);
     List<FindingGroup> groups = FindingGroup.of(markers(count, any -> random.nextInt(3)));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 
 /** Plans, carried out on the model. {@link RepairsCampaign} shows and shortens what fails here. */
 class RepairsTest {
@@ -57,6 +59,7 @@ class RepairsTest {
   private static final int SEEDS = 12;
 
   @Test
+  @Tag(Effort.SLOW)
   void everyAlternativeRepairsAndDoesNoHarm() {
     RepairsCampaign campaign = RepairsCampaign.of(0, 200);
     assertEquals(Map.of(), campaign.failures());
@@ -188,6 +191,7 @@ class RepairsTest {
     "COMPARISON_CLEAN, 0, REASSIGNED_SINCE, compaction has removed what a replica still needs, replicas 4 | "
         + PROVEN_BY_A_TOMBSTONE
   })
+  @Tag(Effort.SLOW)
   void withoutAPreconditionSomeHistoryBreaks(
       Precondition ignored, int way, Operator.Mishap mishap, String harm, String history) {
     Set<String> heeded = new TreeSet<>();

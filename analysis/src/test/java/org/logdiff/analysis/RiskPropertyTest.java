@@ -41,7 +41,8 @@ import org.logdiff.samples.Effort;
  * everything; and against what its cleaner then does.
  */
 class RiskPropertyTest {
-  private static final int COUNT = Integer.getInteger("logdiff.histories", Effort.of(50, 100));
+  private static final int COUNT =
+      Integer.getInteger("logdiff.histories", Math.max(6, Effort.of(50, 100)));
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
   @Test

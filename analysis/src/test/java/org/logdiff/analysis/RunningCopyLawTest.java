@@ -22,7 +22,7 @@ class RunningCopyLawTest {
     LongStream.of(221_041, 221_051, 221_055, 221_078, 221_109, 221_121)
         .forEach(campaign::judgeHealthy);
     campaign.counts.clear(); // the seeds above are chosen for their torn copies
-    LongStream.range(0, Effort.of(40, 400)).forEach(campaign::judgeHealthy);
+    LongStream.range(0, Effort.of(40)).forEach(campaign::judgeHealthy);
 
     assertEquals(List.of(), campaign.violations);
     assertTrue(campaign.counts.containsKey("healthy: UNDETERMINED"), "no copy was torn");
@@ -58,7 +58,7 @@ class RunningCopyLawTest {
   void afterATrueLossThePlanForTheSecondCopyHasARepair() {
     // In this seed, one answer of the operator leaves only an ABORT of which no file has a trace.
     campaign.judgeFaulty(221_153);
-    LongStream.range(0, Effort.of(48, 300)).forEach(campaign::judgeFaulty);
+    LongStream.range(0, Effort.of(48)).forEach(campaign::judgeFaulty);
 
     assertEquals(List.of(), campaign.violations);
     assertFalse(campaign.counts.isEmpty(), "no fault has changed what Kafka serves");

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ class SameAnswerTest {
   private static final int DAMAGES = Effort.of(2, 4);
 
   @TestFactory
+  @Tag(Effort.SLOW)
   Stream<DynamicTest> whereverChunksMeet() {
     return ofSamples(
         0,
@@ -104,6 +106,7 @@ class SameAnswerTest {
   }
 
   @TestFactory
+  @Tag(Effort.SLOW)
   Stream<DynamicTest> whateverTheOrderOfDirectories() {
     return ofSamples(
         4,

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.walk.ParallelWalk;
@@ -27,6 +28,7 @@ class SameRiskTest {
   private static final long AT_MS = 0;
 
   @TestFactory
+  @Tag(Effort.SLOW)
   Stream<DynamicTest> howeverItIsWorkedOut() {
     return Effort.oneIn(3, 0, Samples.all()).stream()
         .map(sample -> DynamicTest.dynamicTest(sample.name(), () -> check(sample)));

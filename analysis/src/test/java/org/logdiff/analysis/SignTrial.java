@@ -127,6 +127,14 @@ final class SignTrial {
     return report.partitions().get(0);
   }
 
+  boolean isUndecided() {
+    return DeadEnd.of(truth, partition(report)).isPresent();
+  }
+
+  FirstCause firstCause() {
+    return firstCause(report);
+  }
+
   private FirstCause firstCause(ComparisonReport answer) {
     if (truth.kindsOfProblems(answer).stream()
         .anyMatch(kind -> kind.startsWith(HarmCheck.Harm.BLAMES_SOUND.name()))) {

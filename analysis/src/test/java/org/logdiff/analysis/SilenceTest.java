@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.logdiff.analysis.advice.repair.RepairScope;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
+import org.logdiff.samples.Effort;
 
 /** When a plan asks although the diagnosis calls a replica correct (semantics.md, 5.10). */
 class SilenceTest {
@@ -107,6 +109,7 @@ class SilenceTest {
   /** Each record is a batch of its own, so chance leaves runs of several values. */
   @ParameterizedTest
   @CsvSource({"0.1, 0, false", "0.5, 0, false", "0.9, 0, false", "0.1, 12, true", "0.5, 40, true"})
+  @Tag(Effort.SLOW)
   void aRunCountsIfScatteredDeletionsDoNotExplainIt(double share, int run, boolean asks) {
     SplittableRandom random = new SplittableRandom(1);
     List<String> keys = IntStream.range(0, 600).mapToObj(key -> "k" + key).toList();

@@ -25,7 +25,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.samples.Effort;
 
 /** The comparison of logs on which Kafka's own cleaner has met KAFKA-21410, days later. */
-@Tag(Effort.LONG)
+@Tag(Effort.SLOW)
 class SkippedTombstoneLawTest {
   private static final int SEEDS = Integer.getInteger("logdiff.seeds", Effort.of(24, 200));
   private static final List<List<Integer>> GIVEN =

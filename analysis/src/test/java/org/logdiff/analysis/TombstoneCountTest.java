@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ class TombstoneCountTest {
 
   @ParameterizedTest
   @CsvSource({"30, 4", "5, 4", "2, 1", "3000, 7"})
+  @Tag(Effort.SLOW)
   void moreKeysThanOffsetsAreNotCalledDeletedWhateverIsStated(int keys, int offsets)
       throws IOException {
     String history = lostInElection(keys) + emptyOffsets(offsets) + RESTARTS;

@@ -15,7 +15,7 @@ import org.logdiff.samples.Effort;
  */
 class TwoFaultsLawTest {
   /** Every 16 seeds have each of the known harms once. */
-  private static final int SEEDS = Effort.of(128, 800);
+  private static final int SEEDS = Effort.of(128);
 
   @Test
   void eachKeyThatWasRightSomewhereIsRightAfterThePlan() {

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.logdiff.analysis.model.History;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** A line that cannot be read makes its fact unknown, and does not leave the old value proven. */
@@ -45,6 +47,7 @@ class UnreadLinesTest {
       "replicas 2 | brokers 3 | k=1 j=1 | kill 2 | k=- a=1 | clean 1 | back 2 | b=1";
 
   @Test
+  @Tag(Effort.SLOW)
   void inNoLifeDoUnknownWordsMislead() {
     Tally tally = new Tally();
     LongStream.range(0, 30)

@@ -25,7 +25,7 @@ class WrongDiagnosisLawTest {
     holds(
         "transactions",
         LongStream.of(16, 26, 28, 45, 60, 95, 155, 390, 489, 966, 204995),
-        Effort.of(32, 600),
+        Effort.of(32),
         "abort-transaction",
         "commit-transaction",
         "commit-later-transaction",
@@ -50,7 +50,7 @@ class WrongDiagnosisLawTest {
     holds(
         "replicas",
         LongStream.of(3, 9, 17, 35, 42, 60, 79, 87, 91, 110, 147, 159, 175, 216, 353, 402211),
-        Effort.of(16, 300),
+        Effort.of(16),
         "rebuild-on-disk",
         "write-tombstones",
         "write-keys",

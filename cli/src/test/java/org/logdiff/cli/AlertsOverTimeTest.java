@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.logdiff.samples.Effort;
 import org.yaml.snakeyaml.Yaml;
 
 /** What the on-call engineer gets from deploy/alerts.yaml, and when. */
@@ -17,6 +19,7 @@ class AlertsOverTimeTest {
   private static final String RUNBOOK = "docs/reference/monitoring.md";
 
   @Test
+  @Tag(Effort.SLOW)
   void alertsLastUntilTheirCauseIsKnownToHaveEnded() throws Exception {
     InstalledTool.assume("promtool");
     InstalledTool.run(

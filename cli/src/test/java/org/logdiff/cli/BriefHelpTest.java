@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.logdiff.samples.Effort;
 import picocli.CommandLine.Model.CommandSpec;
 
 class BriefHelpTest {
@@ -18,6 +20,7 @@ class BriefHelpTest {
 
   @ParameterizedTest
   @MethodSource("commands")
+  @Tag(Effort.SLOW)
   void fitsOneScreen(String command) {
     String brief = help(command, "-h");
     assertTrue(

@@ -20,11 +20,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.output.json.JsonTree;
+import org.logdiff.samples.Effort;
 
 /** The commands that speak about the cleaner say the same of one log. */
 class CleanerAgreementTest {
@@ -43,6 +45,7 @@ class CleanerAgreementTest {
         "log.cleaner.backoff.ms=86400000",
         "retention.ms=1000"
       })
+  @Tag(Effort.SLOW)
   void noStepHastensATopicWithDamageInAnySegment(String setting) throws IOException {
     settings.add(setting);
     write(1, "foo-1", 0);
@@ -153,6 +156,7 @@ class CleanerAgreementTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"working", "stalled", "off"})
+  @Tag(Effort.SLOW)
   void aLaterDeletionHasATimeOnlyIfTheCleanerWorks(String cleaner) throws IOException {
     for (int node : List.of(1, 2)) {
       write(node, "foo-0", cleaner.equals("stalled") ? 4 : 0);

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.WatchedCluster.Run;
+import org.logdiff.samples.Effort;
 
 /** The comparison with {@code --state}, against a mock of the protocol. */
 class ComparisonWithStateTest {
@@ -58,6 +60,7 @@ class ComparisonWithStateTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void aLossIsFoundInTheFirstRunAfterTheOutageAndStaysUntilItIsRepaired() throws IOException {
     ProtocolMock.Partition log = cluster.orders.partitions().get(4);
     expect(0, cluster.compare());

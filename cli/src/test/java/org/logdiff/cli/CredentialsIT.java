@@ -22,14 +22,17 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.logdiff.samples.Effort;
 
 /** Right and wrong {@code client.properties} against a real broker with SASL in this process. */
 @Isolated
 @Timeout(600)
+@Tag(Effort.SLOW)
 class CredentialsIT {
   /** With a letter outside ASCII, and quotes and a digit that Unicode normalisation changes. */
   private static final String PASSWORD = "pä“ss”²";

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.cli.shell.ShellCommands;
+import org.logdiff.samples.Effort;
 import picocli.CommandLine;
 
 /** The manual pages and completion scripts that the build makes. */
@@ -67,6 +69,7 @@ class DocumentsTest {
 
   @ParameterizedTest
   @MethodSource("pages")
+  @Tag(Effort.SLOW)
   void aPageRendersWithoutWarnings(String name) throws Exception {
     InstalledTool.assume("groff");
     Path page = folder.resolve("page.1");

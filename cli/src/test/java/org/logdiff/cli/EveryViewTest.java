@@ -23,6 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.logdiff.analysis.diagnosis.assess.MarkerCertainty;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.shell.ShellCommands;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -81,13 +83,14 @@ class EveryViewTest {
 
   static Stream<SamplePartition> partitions() throws IOException {
     List<SamplePartition> all = SamplePartition.all();
-    return Boolean.getBoolean("logdiff.remaining") || Boolean.getBoolean("logdiff.thorough")
-        ? all.stream()
-        : all.stream().filter(each -> ALWAYS.contains(each.toString()));
+    return Effort.isQuick()
+        ? all.stream().filter(each -> ALWAYS.contains(each.toString()))
+        : all.stream();
   }
 
   @ParameterizedTest
   @MethodSource("partitions")
+  @Tag(Effort.SLOW)
   void noViewStatesAFalseOutcome(SamplePartition partition, @TempDir Path folder)
       throws IOException {
     List<AffectedTransaction> affected = withRecords(partition);
@@ -164,6 +167,7 @@ class EveryViewTest {
 
   @ParameterizedTest
   @MethodSource("partitions")
+  @Tag(Effort.SLOW)
   void everyViewRendersTheTrueRecord(SamplePartition partition) {
     List<AffectedTransaction> all =
         AffectedTransaction.among(partition.compared().findings(), any -> true);
@@ -336,6 +340,7 @@ class EveryViewTest {
     "marker-gone-before-catch-up, 1",
     "tombstone-gone-before-catch-up, -1"
   })
+  @Tag(Effort.SLOW)
   void everyViewHasEachTrueFactOfALoss(String sample, int leader, @TempDir Path folder)
       throws IOException {
     SamplePartition partition =
@@ -428,6 +433,7 @@ class EveryViewTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void aLossOfAnOldClusterHasOneNumberOneCertaintyAndOneTime(@TempDir Path folder)
       throws IOException {
     OldCluster cluster = oldCluster(folder);
@@ -514,6 +520,7 @@ class EveryViewTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void eachBrokenPartitionHasALineOrTheScreenNamesTheOption(@TempDir Path folder)
       throws IOException {
     OldCluster many = oldCluster(folder.resolve("many"));
@@ -583,6 +590,7 @@ class EveryViewTest {
     "lost-abort-marker-tv2-killed-cleaned, 2, removed",
     "vanished-abort-tv2-killed-cleaned, 1, probably removed"
   })
+  @Tag(Effort.SLOW)
   void everyViewCountsTheCommittedValuesThatACleanerHasRemoved(
       String sample, int count, String verb) throws IOException {
     SamplePartition partition = SamplePartition.of(Samples.named(sample), "foo-0");
@@ -634,6 +642,7 @@ class EveryViewTest {
 
   /** With offset 2 below the log start, the hidden tombstone has nothing left to delete. */
   @Test
+  @Tag(Effort.SLOW)
   void noViewSaysThatConsumersMissRecordsThatNoReplicaServes(@TempDir Path folder)
       throws IOException {
     SamplePartition partition =

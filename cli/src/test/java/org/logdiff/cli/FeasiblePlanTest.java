@@ -20,8 +20,10 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /**
@@ -85,6 +87,7 @@ class FeasiblePlanTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void aDamagedReplicaIsRebuiltOnlyFromOneThatCanGetAllItsRecords() throws IOException {
     int damaged = 1 + random.nextInt(END - 2);
     Path segment = log(1, "foo-0", END, offset -> 0);

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 
 /** Only the owner can read a file that has keys, values or hashes of them. */
 class FileModesTest {
@@ -40,6 +42,7 @@ class FileModesTest {
         "inspect DIR/kafka2/foo-0 --json OUT",
         "shell DIR -p foo-0 -c export~OUT"
       })
+  @Tag(Effort.SLOW)
   void anOutputWithKeysOrValuesIsPrivate(String command) throws IOException {
     try (Stream<Path> files = Files.walk(written(command))) {
       for (Path file : files.toList()) {

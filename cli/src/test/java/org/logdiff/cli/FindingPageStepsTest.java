@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,6 +43,7 @@ import org.logdiff.analysis.report.TouchedTransactions;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.explain.FindingPage;
 import org.logdiff.format.Bytes;
+import org.logdiff.samples.Effort;
 
 /**
  * "What to do" on the page of a finding is the plan for an example of it. {@code
@@ -92,6 +94,7 @@ class FindingPageStepsTest {
 
   @ParameterizedTest
   @MethodSource("withGeneratedSteps")
+  @Tag(Effort.SLOW)
   void thePageHasTheStepsOfThePlan(FindingKind kind) throws IOException {
     Path page = Path.of("docs", "findings", kind.id() + ".md");
     String text = Files.readString(page);

@@ -19,11 +19,13 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 import org.apache.kafka.common.serialization.LongSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 
 /** What a new user types either works, or is answered with what does. */
 class FirstAttemptsTest {
@@ -75,6 +77,7 @@ class FirstAttemptsTest {
     "0, inspect, --batches",
     "1, key user-17, --plan"
   })
+  @Tag(Effort.SLOW)
   void anOptionMayBeRepeated(int status, String command, String option) {
     String once = command + " " + LOST + " -p foo-0 " + option;
     assertEquals(run(status, once), run(status, once + " " + option));
@@ -185,6 +188,7 @@ class FirstAttemptsTest {
         "/./ samples/captured/healthy-transactions-tv2",
         "user-17 " + LOST + "/kafka1/foo-0 " + LOST + "/kafka2/foo-0"
       })
+  @Tag(Effort.SLOW)
   void keyRedactsAsTheOtherCommandsDo(String arguments) throws IOException {
     Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef");
     for (String form : List.of("--plan", "--json=-")) {

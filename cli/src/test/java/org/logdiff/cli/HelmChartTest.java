@@ -17,10 +17,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.samples.Effort;
 import org.yaml.snakeyaml.Yaml;
 
 /** Helm renders the chart in the folder {@code deploy}. */
@@ -46,6 +48,7 @@ class HelmChartTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void theValuesOfEarlierReleasesAreTaken() throws Exception {
     try (Stream<Path> releases = Files.list(Released.folder())) {
       List<Path> files =
@@ -131,6 +134,7 @@ class HelmChartTest {
         "kafka.userSecret=user,repair.image=kafka | set repair.userSecret",
         "kafka.propertiesSecret=all,kafka.userSecret=user | excludes",
       })
+  @Tag(Effort.SLOW)
   void aMistakeInTheValuesIsNamed(String values, String words) throws Exception {
     String printed = run(1, "helm", "template", "deploy", "--set=" + REQUIRED + "," + values);
     assertTrue(printed.contains(words), printed);

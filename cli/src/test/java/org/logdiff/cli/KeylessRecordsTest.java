@@ -18,8 +18,10 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** Broker 2 has the last copy of a record without a key, which the other cleaners have removed. */
@@ -74,6 +76,7 @@ class KeylessRecordsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void theStartOfThatBrokerIsWarnedOf() {
     String screen = run(0, "start", brokers.get(1), "--beside", brokers.get(0), brokers.get(2));
     assertTrue(screen.contains(WORDS), screen);
@@ -88,6 +91,7 @@ class KeylessRecordsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void theExportOfALongerReplicaSaysWhatItLacks() throws IOException {
     Path active = Path.of(brokers.get(0), "foo-0", "%020d.log".formatted(686));
     RecordBatch last =

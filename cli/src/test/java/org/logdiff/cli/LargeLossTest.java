@@ -27,8 +27,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Effort;
 
 /** Only a few keys of a loss are diagnosed one by one, but every output covers all of them. */
 class LargeLossTest {
@@ -111,6 +113,7 @@ class LargeLossTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void oneKeyThatIsNotKnownIsReported() throws IOException {
     List<String> fingerprints =
         JsonRun.of(cluster).at("/partitions/0/findings").findValuesAsText("fingerprint");

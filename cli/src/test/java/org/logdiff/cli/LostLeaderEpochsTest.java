@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.logdiff.samples.Effort;
 
 /** After an unclean election, broker 1 has offsets 2 and 3, which the later leader lacks. */
 class LostLeaderEpochsTest {
@@ -48,6 +50,7 @@ class LostLeaderEpochsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag(Effort.SLOW)
   void aFollowerWithoutEpochsIsRepairedBeforeItStarts(Loss loss) throws IOException {
     stopCleanly();
     loss.applyTo(epochsOf(1));

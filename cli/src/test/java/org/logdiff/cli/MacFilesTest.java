@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.cli.WholeOutageTest.Printed;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** Folders that have passed through a Mac. */
@@ -66,6 +68,7 @@ class MacFilesTest {
     "healthy-after-outage, ''",
     "healthy-after-outage, .log"
   })
+  @Tag(Effort.SLOW)
   void theComparisonOnlyGainsOneNote(String sample, String ending) throws IOException {
     Path cluster = copy(sample);
     Printed usual = run(cluster);

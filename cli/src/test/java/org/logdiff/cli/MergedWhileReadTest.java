@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.Mounts;
 import org.logdiff.format.index.TimeIndex;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -55,6 +57,7 @@ class MergedWhileReadTest {
         "164.txnindex",
         "242.txnindex"
       })
+  @Tag(Effort.SLOW)
   void oneMergeChangesNoAnswer(String mergedAt) {
     toMerge.add(164L);
     Run run = compare(file -> file.endsWith(mergedAt));

@@ -15,10 +15,12 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -76,6 +78,7 @@ class NewerMetadataTest {
         "risk / -v",
         "start /kafka1 --beside /kafka2 /kafka3 -v"
       })
+  @Tag(Effort.SLOW)
   void theRecordIsCalledNewerAndNotDamaged(String command) {
     String said = run(sample, command);
     assertTrue(said.contains("written by a newer Kafka"), said);

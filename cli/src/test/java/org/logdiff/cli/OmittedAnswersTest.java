@@ -84,7 +84,9 @@ class OmittedAnswersTest {
 
   @Test
   void aShortLogOfATopicThatTheCleanerHasCompactedIsNotConsistent() throws IOException {
-    List<Object> arguments = new ArrayList<>();
+    Path topics =
+        Files.writeString(folder.resolve("topics.txt"), "Dynamic configs for topic foo are:\n");
+    List<Object> arguments = new ArrayList<>(List.of("--config", topics));
     for (int node = 1; node <= 3; node++) {
       Path logDir = broker(node, "foo-0", node == 2 ? 2 : 0, NOW_MS);
       Files.writeString(logDir.resolve("cleaner-offset-checkpoint"), "0\n1\nfoo 0 2\n");

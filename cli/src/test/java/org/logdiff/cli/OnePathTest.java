@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** The screen, --plan and the page show one path, which lacks nothing that the JSON has. */
@@ -41,6 +43,7 @@ class OnePathTest {
         "last-surviving-marker",
         "tombstone-gone-before-catch-up"
       })
+  @Tag(Effort.SLOW)
   void allViewsHaveTheSameStepsAndNothingIsDropped(String sample) throws IOException {
     Path page = folder.resolve("page.html");
     Path json = folder.resolve("report.json");

@@ -61,6 +61,7 @@ class OneScreenTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"healthy", "healthy-after-outage", "healthy-transactions-tv2"})
+  @Tag(Effort.SLOW)
   void everyCommandTellsOfAHealthyClusterInFiveLines(String sample) {
     for (String command : List.of("start", "check", "risk")) {
       String text = run(TestConsole.screen(), command, sample);
@@ -85,6 +86,7 @@ class OneScreenTest {
     "check, stuck-lso-tv2-killed",
     "start, unclean-election"
   })
+  @Tag(Effort.SLOW)
   void eachOptionShowsMore(String command, String sample) {
     List<String> quiet = run(TestConsole.pipe(), command, sample, "--quiet").lines().toList();
     String screen = run(TestConsole.pipe(), command, sample);
@@ -187,6 +189,7 @@ class OneScreenTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"two-late-replicas", "lost-in-streams-changelog"})
+  @Tag(Effort.SLOW)
   void severalFindingsAreMutedByTheFileThatTheProofNames(String sample) throws IOException {
     Path known = folder.resolve("known");
     String screen = run(TestConsole.pipe(), "", sample, "--json", known.toString());

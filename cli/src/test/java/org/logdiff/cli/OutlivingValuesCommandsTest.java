@@ -11,10 +11,12 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.evidence.witness.copy.BrokerCopies;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 
 /** No command is green about a value that will outlive its tombstone. */
 class OutlivingValuesCommandsTest {
@@ -36,6 +38,7 @@ class OutlivingValuesCommandsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void eachCommandReportsTheKeyAndKeepsItPrivate() {
     for (String command : List.of("compare", "check", "risk")) {
       String answer = run(command, cluster.toString(), "-p", "foo-0", "--verbose", "--plan");

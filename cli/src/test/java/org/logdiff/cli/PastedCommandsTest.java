@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.cli.console.GivenInputs;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** A printed command of logdiff has the user's inputs, and works when it is pasted into a shell. */
@@ -39,6 +41,7 @@ class PastedCommandsTest {
     "lost-tombstone, clean 1 2 3 -p foo-0",
     "stuck-lso-tv2-killed, txns 1 2 3 --open"
   })
+  @Tag(Effort.SLOW)
   void everyCommandWithTheDirectoriesRuns(String sample, String command) throws Exception {
     String text = run(TestConsole.screen(), words(copy(sample), command)).out();
 
@@ -68,6 +71,7 @@ class PastedCommandsTest {
     "last-surviving-tombstone, risk --verbose",
     "lost-abort-marker-tv2-killed, compare --verbose"
   })
+  @Tag(Effort.SLOW)
   void noCommandThatNeedsTheValuesGetsSlimCopies(String sample, String command) throws Exception {
     List<Path> slim = SlimRuns.collect(Samples.named(sample).brokers(), folder);
 
@@ -85,6 +89,7 @@ class PastedCommandsTest {
     "lost-tombstone-and-abort-zookeeper, --plan",
     "lost-tombstone-and-abort-zookeeper, --plan --away 2 --no-unclean-election"
   })
+  @Tag(Effort.SLOW)
   void thePlanForSlimCopiesSavesTheSameKeysFromWholeOnes(String name, String options)
       throws Exception {
     Path whole = copy(name);

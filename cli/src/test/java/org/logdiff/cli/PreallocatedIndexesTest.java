@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** The zeros in a running broker's indexes are not read, and the entries are still checked. */
@@ -81,6 +83,7 @@ class PreallocatedIndexesTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void aStoppedBrokersIndexIsReadAndCollectedWhole() throws IOException {
     Files.write(index, ByteBuffer.allocate(INDEX_BYTES).putInt(INDEX_BYTES / 2, 1).array());
     Files.setLastModifiedTime(index, FileTime.fromMillis(0));

@@ -10,15 +10,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.TemporaryFiles;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** What only a process of its own shows: redirections, SIGKILL, and native libraries. */
 @Timeout(600)
+@Tag(Effort.SLOW)
 class ProcessFilesIT {
   private static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -32,6 +34,7 @@ class QuestionInPlanTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"compare", "risk", "start"})
+  @Tag(Effort.SLOW)
   void thePlanAsksAboutKeysOrElseHasACommandThatDecides(String command) throws IOException {
     copy(VANISHED_ABORT);
     String json = run(command, "--json", "-");

@@ -23,10 +23,12 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -276,6 +278,7 @@ class RecordsAccountedForTest {
 
   @ParameterizedTest
   @CsvSource({"healthy, foo-0, 1", "healthy-message-formats, magic1-gzip-0, 3"})
+  @Tag(Effort.SLOW)
   void aMissingFirstSegmentIsFilledFromTheOtherReplicas(
       String name, String partition, int statusAlone) throws IOException {
     Sample sample = Samples.named(name).copyTo(temporary.resolve("copy"));

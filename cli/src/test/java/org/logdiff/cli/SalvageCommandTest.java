@@ -16,8 +16,10 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
@@ -159,6 +161,7 @@ class SalvageCommandTest {
 
   /** It reads so slowly that it is killed while it writes. */
   @Test
+  @Tag(Effort.SLOW)
   void aRunThatIsKilledLeavesNothingThatLooksWhole() throws Exception {
     Path replica = Files.createDirectory(temporary.resolve("events-0"));
     try (OutputStream log = Files.newOutputStream(replica.resolve(FIRST + ".log"))) {

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.ClusterComparison;
@@ -31,6 +32,7 @@ import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.Mounts;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -42,6 +44,7 @@ class SeparateRunsTest {
   @TempDir Path folder;
 
   @Test
+  @Tag(Effort.SLOW)
   void anArchiveThatWasReplacedIsUnpackedAgain() throws IOException {
     List<Path> archives = SlimRuns.collect(BROKEN.brokers(), folder);
     assertEquals(1, SlimRuns.run(archives, "-p", "foo-0").status());

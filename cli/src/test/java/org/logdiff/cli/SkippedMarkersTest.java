@@ -20,12 +20,14 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -83,6 +85,7 @@ class SkippedMarkersTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void allCommandsNameTheMarkerItsCauseAndItsEffectFromOneReplicaOrAll() {
     Map<String, String> effects =
         Map.of(
@@ -242,6 +245,7 @@ class SkippedMarkersTest {
    */
   @ParameterizedTest
   @CsvSource({"4, true", "5, true", "4, false", "5, false"})
+  @Tag(Effort.SLOW)
   void aFollowerThatWillFetchTheLaterMarkerIsNotStuck(int logEndOffset, boolean isHarmless)
       throws IOException {
     List<Path> brokers =
@@ -423,6 +427,7 @@ class SkippedMarkersTest {
   /** The edit is a DeleteRecords up to an offset, which leaves the batches in their segment. */
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5, 6})
+  @Tag(Effort.SLOW)
   void deleteRecordsChangesNeitherTheLossNorItsFingerprint(int logStartOffset, @TempDir Path saved)
       throws IOException {
     List<Path> brokers = without("log-start-offset-checkpoint");
@@ -453,6 +458,7 @@ class SkippedMarkersTest {
   /** Retention leaves the producer's next data, only its next marker, or nothing. */
   @ParameterizedTest
   @ValueSource(ints = {4, 5, 6})
+  @Tag(Effort.SLOW)
   void aSkipIsReportedAfterRetentionHasDeletedItsSegment(int logStartOffset) throws IOException {
     List<Path> brokers = SAMPLE.copyTo(folder.resolve("copy")).brokers();
     for (String partition : List.of("foo-0", "foo-3", "table-0")) {

@@ -129,6 +129,7 @@ class StartCommandTest {
 
   @ParameterizedTest(name = "{index}: {0}")
   @MethodSource("hazards")
+  @Tag(Effort.SLOW)
   void startAndCheckTellTheSame(String id, boolean isHealedByMoving, Change change)
       throws IOException {
     Path logDir = Samples.named("healthy").copyTo(folder).broker("kafka2");

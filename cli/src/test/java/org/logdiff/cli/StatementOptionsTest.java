@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -45,6 +47,7 @@ class StatementOptionsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"2", "kafka2", "2=2026-01-01..", "2=..2099-01-01T10:00Z,3=2020-01-01..2020-01-02"})
+  @Tag(Effort.SLOW)
   void theAnswerDecides(String away) throws IOException {
     JsonNode partition = partition(1, "--away", away, "--no-unclean-election");
     assertEquals("[\"kafka2\"]", partition.at("/wrong").toString());

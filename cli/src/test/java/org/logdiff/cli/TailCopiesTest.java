@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 
 /** Brokers 1 and 3 each lack committed records that only the other one has. */
 class TailCopiesTest {
@@ -36,6 +38,7 @@ class TailCopiesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 7})
+  @Tag(Effort.SLOW)
   void afterTheCopiesTheLogsAreEqualAndAnyBrokerMayStart(int tornBytes) throws Exception {
     cluster.offline(0, 3, 2).offline(1, 1, 2);
     Files.write(
@@ -110,6 +113,7 @@ class TailCopiesTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void theCopiesAlsoHelpIfTheControllersHaveLostPowerToo() throws Exception {
     cluster.inSync(0).inSync(1);
     Path checkpoint = cluster.broker(1).resolve("replication-offset-checkpoint");

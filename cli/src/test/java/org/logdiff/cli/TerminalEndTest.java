@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** What a person sees last in a terminal. */
@@ -24,6 +26,7 @@ class TerminalEndTest {
     "start, unclean-election",
     "txns, stuck-lso-tv2-killed"
   })
+  @Tag(Effort.SLOW)
   void aTextThatIsTallerThanTheTerminalEndsWithItsVerdict(String command, String sample) {
     String fitting = text(1000, command, sample);
     int lines = (int) fitting.lines().count();

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** A support engineer fills in a ticket from the incident document alone. */
@@ -36,6 +38,7 @@ class TicketTest {
     "lost-commit-marker-tv2-killed, hides the committed records",
     "stuck-lso-tv2-killed, is stuck at 5"
   })
+  @Tag(Effort.SLOW)
   void theQueryOfTheManualAnswersEachOfTheFourProblems(String sample, String effect)
       throws Exception {
     RewoundSample led = RewoundSample.of(sample, 2, folder);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.logdiff.cli.output.json.JsonDocument;
 import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.txns.TransactionsJson;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 
 /** {@code logdiff txns} where a transcript on a sample cannot show it. */
 class TxnsCommandTest {
@@ -93,6 +95,7 @@ class TxnsCommandTest {
 
   /** The survey reads a log once and the listing twice, each with code of its own. */
   @Test
+  @Tag(Effort.SLOW)
   void theSurveyFindsWhatTheListingOfEachReplicaFinds() throws IOException {
     int blocked = 0;
     try (Stream<Path> all = Files.find(CAPTURED, 3, (path, attributes) -> path.endsWith("foo-0"))) {
@@ -133,6 +136,7 @@ class TxnsCommandTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void aRedactedSurveyNamesNoIdGroupOrTopic() throws IOException {
     Path secret = Files.writeString(temporary.resolve("secret"), "0123456789abcdef0123");
     for (String sample :

@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.option.FormOptions;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** No output that has failed looks complete. */
@@ -20,6 +22,7 @@ class UnwrittenOutputTest {
 
   /** Java ignores SIGXFSZ, so beyond the limit each write fails as it does on a full disk. */
   @Test
+  @Tag(Effort.SLOW)
   void onAFullDiskNoEarlierFilePassesForThisRuns() throws Exception {
     List<String> command =
         new ArrayList<>(

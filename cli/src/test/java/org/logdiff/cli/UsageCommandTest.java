@@ -21,9 +21,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.output.json.JsonTree;
+import org.logdiff.samples.Effort;
 
 /**
  * The command on a real broker's files, which {@code tools/drill DIR usage-remedies} has captured
@@ -211,6 +213,7 @@ class UsageCommandTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void theStartAfterMakingRoomFindsNothingNew() throws IOException {
     String config = "--config=retention.bytes=2000";
     List<String> before = startFindings(config);

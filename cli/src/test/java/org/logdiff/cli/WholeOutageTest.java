@@ -13,11 +13,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /** No command is green after an outage that has lost committed records, or is about to. */
@@ -42,6 +44,7 @@ class WholeOutageTest {
   /** Each bit of the argument cuts the log of one broker. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+  @Tag(Effort.SLOW)
   void noCommandIsGreenerThanStart(int cut) throws IOException {
     cluster.inSync(0).inSync(1);
     for (int node = 1; node <= 3; node++) {
@@ -60,6 +63,7 @@ class WholeOutageTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
+  @Tag(Effort.SLOW)
   void anyMemberOfTheIsrCanWinAfterTheControllersHaveStoppedToo(int shortOne) throws IOException {
     cluster.inSync(0).inSync(1).shortened(shortOne, 0).withHighWatermarksAt36();
     String[] phrases = {

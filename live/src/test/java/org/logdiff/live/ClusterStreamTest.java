@@ -217,7 +217,7 @@ class ClusterStreamTest {
         .filter(
             sample -> sample.brokers().size() > 1 && !sample.name().matches(".*(-tail|unclean).*"))
         .filter(sample ->
-            Boolean.getBoolean("logdiff.thorough")
+            Effort.isThorough()
                 || sample
                     .name()
                     .matches(

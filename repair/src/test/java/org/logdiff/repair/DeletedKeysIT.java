@@ -54,6 +54,7 @@ import org.logdiff.samples.Effort;
 @Isolated
 @Tag(Effort.EXTERNAL)
 @Timeout(900)
+@Tag(Effort.LONG)
 class DeletedKeysIT {
   private static final String USERS = "users";
   private static final String STOCK = "stock";

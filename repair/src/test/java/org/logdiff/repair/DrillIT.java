@@ -15,6 +15,7 @@ import org.logdiff.samples.Effort;
 
 /** Two of the drills of {@code tools/drill}, on copies of one real broker. */
 @Tag(Effort.EXTERNAL)
+@Tag(Effort.LONG)
 class DrillIT {
   @Test
   void noRecordIsLostByFollowingTheAdvice(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)

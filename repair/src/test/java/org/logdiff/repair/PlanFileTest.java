@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.compare.script.Script;
 import org.logdiff.repair.run.PlanFile;
 import org.logdiff.repair.run.Stop;
+import org.logdiff.samples.Effort;
 
 /**
  * The file that a person reads, and what the program says about one that is not as it was written.
@@ -105,6 +107,7 @@ class PlanFileTest {
   /** No shell can object to a prefix of the first line. */
   @ParameterizedTest
   @CsvSource({"plan, sh", "remedy, bash"})
+  @Tag(Effort.SLOW)
   void aScriptThatIsCutAtAnyByteFails(String name, String shell) throws Exception {
     byte[] whole = Files.readAllBytes(host.file(name));
     String text = new String(whole, ISO_8859_1);

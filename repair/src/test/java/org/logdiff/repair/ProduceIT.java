@@ -39,6 +39,7 @@ import org.logdiff.samples.Effort;
 @Isolated
 @Tag(Effort.EXTERNAL)
 @Timeout(900)
+@Tag(Effort.LONG)
 class ProduceIT {
   private static OneBroker broker;
   private static Clients clients;

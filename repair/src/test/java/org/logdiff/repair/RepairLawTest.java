@@ -29,7 +29,7 @@ import org.logdiff.samples.Effort;
  *
  * <p>{@code -Dlogdiff.repairs} sets the number of seeds, and {@code -Dlogdiff.seed} the first one.
  */
-@Tag(Effort.LONG)
+@Tag(Effort.SLOW)
 class RepairLawTest {
   private static final int EVENTS_PER_SEED = 3;
   private static final Pattern READ =

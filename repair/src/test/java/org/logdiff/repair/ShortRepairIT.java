@@ -12,6 +12,7 @@ import org.logdiff.samples.Effort;
 /** The trial {@code short-repair}, on three real brokers. The trial has the assertions. */
 @Tag(Effort.EXTERNAL)
 @Timeout(1200)
+@Tag(Effort.LONG)
 class ShortRepairIT {
   @Test
   void thePrintedCommandsRepairEveryReplicaAndHarmNoConsumer(

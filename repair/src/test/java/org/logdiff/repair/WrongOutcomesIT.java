@@ -12,6 +12,7 @@ import org.logdiff.samples.Effort;
 /** The trial {@code wrong-outcomes}, on two real brokers. The trial has the assertions. */
 @Tag(Effort.EXTERNAL)
 @Timeout(1200)
+@Tag(Effort.LONG)
 class WrongOutcomesIT {
   @Test
   void thePrintedCommandsGetEveryCommittedRecordBack(

@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ class SampleTest {
 
   @ParameterizedTest
   @MethodSource("samples")
+  @Tag(Effort.SLOW)
   void everyFileIsAsItWasCaptured(Sample sample) throws Exception {
     Map<String, String> stated = new TreeMap<>();
     for (String line : Files.readAllLines(sample.manifest())) {

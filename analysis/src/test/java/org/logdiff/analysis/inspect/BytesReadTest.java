@@ -11,10 +11,12 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.samples.Effort;
 
 /**
  * Near the end of a partition of 4 GiB, less than 1 MiB is read: the indexes lead there. The files
@@ -65,6 +67,7 @@ class BytesReadTest {
 
   /** The other way round: without the indexes it reads far more. */
   @Test
+  @Tag(Effort.SLOW)
   void aScanReadsItAll() {
     long before = ReadOnlyFile.totalBytesRead();
     Selection jump = selection(lastOffset - 500, Long.MIN_VALUE, 10, false);

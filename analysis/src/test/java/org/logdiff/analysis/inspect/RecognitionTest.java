@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 
 /** A file under another name is recognised by what is in it. */
 class RecognitionTest {
@@ -19,6 +21,7 @@ class RecognitionTest {
   @TempDir Path scratch;
 
   @Test
+  @Tag(Effort.SLOW)
   void everyFileOfTheSamplesUnderAnotherName() throws IOException {
     int recognised = 0;
     try (Stream<Path> all = Files.walk(SAMPLES, 4)) {

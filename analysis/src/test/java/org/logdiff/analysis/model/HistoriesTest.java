@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.logdiff.samples.Effort;
 
 class HistoriesTest {
 
@@ -19,6 +21,7 @@ class HistoriesTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void whereNoLossIsPossibleThereIsNone() {
     HistoryOptions options = HistoryOptions.small().withTransactions().withoutLoss();
     Histories.forEach(options, 1000, 200, HistoriesTest::checkHealthy);
@@ -40,6 +43,7 @@ class HistoriesTest {
 
   /** Views come from each replica's own index and producer state, and know nothing of the truth. */
   @Test
+  @Tag(Effort.SLOW)
   void whereNothingIsLostAllReplicasInSyncShowTheSame() {
     for (HistoryOptions options :
         List.of(
@@ -78,6 +82,7 @@ class HistoriesTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void everyKindOfLossAndOfBatchIsMet() {
     Map<String, Integer> met = new TreeMap<>();
     HistoryOptions options = HistoryOptions.small().withTransactions();

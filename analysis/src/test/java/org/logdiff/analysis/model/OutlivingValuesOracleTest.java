@@ -30,7 +30,7 @@ import org.logdiff.samples.Effort;
  * keys that logdiff names must be those that later come back, and none may after the remedy.
  */
 class OutlivingValuesOracleTest {
-  private static final int LIVES = Effort.of(24, 200);
+  private static final int LIVES = Math.max(4, Effort.of(24, 200));
   private static final TopicConfig CONFIG = TopicConfig.standard().withKeysPerPass(10);
 
   /** KAFKA-21410 needs a pass that begins at an entry of the offset index, behind an ABORT. */

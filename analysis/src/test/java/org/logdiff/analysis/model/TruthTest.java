@@ -6,7 +6,9 @@ import static org.logdiff.analysis.model.History.history;
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.logdiff.samples.Effort;
 
 class TruthTest {
 
@@ -154,6 +156,7 @@ class TruthTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void whatIsPlantedIsTheOnlyLoss() {
     HistoryOptions soil =
         HistoryOptions.small().withTransactions().withoutOutages().endingSettled();

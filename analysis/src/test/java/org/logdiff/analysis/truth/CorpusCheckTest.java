@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Progress;
@@ -18,6 +19,7 @@ import org.logdiff.analysis.check.CheckedPartition;
 import org.logdiff.analysis.check.Checkup;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.samples.Effort;
 
 /** Every case of the corpus, each broker by itself: lost markers show, and nothing else. */
 class CorpusCheckTest {
@@ -27,6 +29,7 @@ class CorpusCheckTest {
   @TempDir static Path temporary;
 
   @TestFactory
+  @Tag(Effort.SLOW)
   List<DynamicTest> showsLostMarkersAndNothingElse() throws IOException {
     return CorpusCases.tests(temporary, CorpusCheckTest::check);
   }

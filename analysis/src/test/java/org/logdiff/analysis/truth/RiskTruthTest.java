@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.logdiff.analysis.report.PartitionRisk;
 import org.logdiff.analysis.report.RecordAtRisk;
 import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -271,6 +273,7 @@ class RiskTruthTest {
   /** Healthy replicas need nothing; and of those that lost something, only what was lost. */
   @ParameterizedTest
   @MethodSource("others")
+  @Tag(Effort.SLOW)
   void nothingElseIsAtRisk(String name) throws IOException {
     PartitionRisk risk = assess(name);
     JsonNode truth =

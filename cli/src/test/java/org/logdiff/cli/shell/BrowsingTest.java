@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class BrowsingTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void theShortWordsOfOtherShellsWork() {
     assertEquals(out(STUCK, "help"), out(STUCK, "?"));
     assertEquals("", out(STUCK, "q; ls"));

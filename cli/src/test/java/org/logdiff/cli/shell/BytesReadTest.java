@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 @Isolated("counts what the whole program reads")
@@ -31,6 +33,7 @@ class BytesReadTest {
         "cd kafka1; prev; prev",
         "cd kafka2; find tombstone; find tombstone; find tombstone --back; find key /./"
       })
+  @Tag(Effort.SLOW)
   void littleIsReadToShowAPlace(String commands, @TempDir Path large) throws IOException {
     GenerateReplicas.generate(
         GenerateReplicas.options(

@@ -11,9 +11,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 class LossStepsTest {
@@ -41,6 +43,7 @@ class LossStepsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {TWO_KINDS, "skipped-markers", "lost-in-streams-changelog"})
+  @Tag(Effort.SLOW)
   void bothDirectionsVisitTheSameLosses(String sample) {
     List<String> forward = walk(sample, "next loss");
     assertTrue(forward.size() > 1, forward::toString);

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
+import org.logdiff.samples.Effort;
 
 /** The verdict and the findings' numbers do not depend on where the user has been. */
 class NumberingTest {
@@ -21,6 +23,7 @@ class NumberingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"findings", "markers", "why 1"})
+  @Tag(Effort.SLOW)
   void aSoundPartitionDoesNotAnswerForTheCluster(String command, @TempDir Path directory)
       throws IOException {
     String browse = "cd " + SOUND + "; " + command + " > /dev/null; ";

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,6 +54,7 @@ class PromptHintsTest {
 
   @ParameterizedTest
   @MethodSource("samples")
+  @Tag(Effort.SLOW)
   void noHintIsSpelledForTheCommandLine(String name) {
     Sample sample = Samples.named(name);
     Sessions.Result said = Sessions.echoed(sample.brokers(), COMMANDS);

@@ -24,6 +24,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.diagnosis.assess.Invariant;
@@ -31,6 +32,7 @@ import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -403,6 +405,7 @@ class InvariantTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void theLastLeaderHasTheMarkerOfEveryCompletedTransaction() throws IOException {
     take("healthy-transactions-tv2");
     for (Path logDir : sample.brokers()) {

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +43,7 @@ class NeverGreenerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"healthy", "healthy-transactions-tv2", "not-compacted"})
+  @Tag(Effort.SLOW)
   void whatCheckFindsInOneReplicaIsNotConsistent(String name) throws IOException {
     Sample intact = Samples.named(name).copyTo(folder.resolve("intact"));
     Sample copy = Samples.named(name).copyTo(folder.resolve("copy"));

@@ -151,7 +151,7 @@ class EveryFieldTest {
     return fields.stream()
         .skip(1)
         .filter(field ->
-            Effort.of(0, 1) == 1
+            Effort.isThorough()
                 || paths.add(field.path() + report.at(field.pointer()).getNodeType()))
         .toList();
   }

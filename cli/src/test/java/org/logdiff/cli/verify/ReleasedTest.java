@@ -292,7 +292,7 @@ class ReleasedTest {
 
   @ParameterizedTest
   @MethodSource("samplesOfReleases")
-  @Tag(Effort.LONG)
+  @Tag(Effort.SLOW)
   void knownFindingsStayKnown(Path release, String name) {
     Sample sample = Samples.named(name);
     succeeding(

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.format.disk.ReadOnlyFile;
+import org.logdiff.samples.Effort;
 
 /** Long runs of zeros cost little, wherever they are met. */
 class ZeroRunsTest {
@@ -75,6 +77,7 @@ class ZeroRunsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void aHoleOfTerabytesBehindDamageIsNotSearchedByteForByte() throws IOException {
     byte[] damaged = damagedBatch();
     long size = 1L << 40;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.Comparison;
@@ -17,6 +18,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /**
@@ -29,6 +31,7 @@ class SymptomsTest {
 
   @ParameterizedTest
   @MethodSource("samples")
+  @Tag(Effort.SLOW)
   void aCopyOfTheWrongReplicaIsToldFromACopyOfACorrectOne(String sample) throws IOException {
     List<List<Path>> brokers = Samples.named(sample).brokers().stream().map(List::of).toList();
     ComparisonRequest request =

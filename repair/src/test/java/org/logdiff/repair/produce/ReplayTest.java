@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.logdiff.cli.Released;
 import org.logdiff.cli.row.Message;
 import org.logdiff.repair.run.Stop;
 import org.logdiff.repair.writer.Leaders.Stored;
+import org.logdiff.samples.Effort;
 
 /** What {@code logdiff-repair produce} puts back, and what it leaves alone. */
 class ReplayTest {
@@ -289,6 +291,7 @@ class ReplayTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void byteOrderMarksAndLongLinesAreRead() throws Exception {
     String large = "x".repeat(20_000_001);
     Path file = edited(file("0 a 1", "1 b " + large), "{\"topic", "\uFEFF{\"topic");

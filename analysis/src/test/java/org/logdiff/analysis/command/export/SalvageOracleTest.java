@@ -175,8 +175,10 @@ class SalvageOracleTest {
       if (!beside.isEmpty()) { // it may have what was superseded and compacted away here
         allowed.addAll(committedByTruth(report.logEndOffset()));
       }
-      for (BrokerVersion version : BrokerVersion.values()) {
-        if (IS_CAMPAIGN || version.ordinal() == seed % BrokerVersion.values().length) {
+      for (BrokerVersion version : BrokerVersion.tried()) {
+        if (IS_CAMPAIGN
+            || version
+                == BrokerVersion.tried().get(Math.floorMod(seed, BrokerVersion.tried().size()))) {
           serve(version, out, report.logEndOffset(), expected, allowed);
         }
       }

@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.command.key.PartitionCounts.Choice;
 import org.logdiff.format.Bytes;
+import org.logdiff.samples.Effort;
 
 class PlacementSampleTest {
   @Test
+  @Tag(Effort.SLOW)
   void theFitIsWhatPlacedTheKeysAndNothingFitsRandomPartitions() {
     for (long seed = 0; seed < 60; seed++) {
       SplittableRandom random = new SplittableRandom(seed);

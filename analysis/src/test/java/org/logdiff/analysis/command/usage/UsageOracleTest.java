@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.CleaningReplay;
 import org.logdiff.analysis.CleaningRequest;
 import org.logdiff.analysis.advice.plan.Action;
@@ -77,7 +77,7 @@ class UsageOracleTest {
   private String where;
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   void randomLogs(BrokerVersion kafka) throws Exception {
     version = kafka;
     partition = FOO;
@@ -130,7 +130,7 @@ class UsageOracleTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   void samples(BrokerVersion kafka) throws Exception {
     version = kafka;
     boolean takesAll = System.getProperty(PROPERTY) != null;
@@ -457,7 +457,7 @@ class UsageOracleTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   void theCleanerFailsWhereUsageNamesDamage(BrokerVersion kafka) throws Exception {
     version = kafka;
     partition = FOO;

@@ -21,6 +21,7 @@ import org.apache.kafka.metadata.LeaderRecoveryState;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.common.MetadataVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.WrittenMetadata;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 
 /**
  * Holds {@link Election} against Kafka's own builder, through random stops, starts and elections.
@@ -68,6 +70,7 @@ class ElectionOracleTest {
 
   @ParameterizedTest
   @CsvSource({"2, 1, 3", "3, 2, 3", "3, 3, 2", "2, 3, 3", "3, 2, 2"})
+  @Tag(Effort.SLOW)
   void theMinimumIsrIsCappedAsTheControllerCapsIt(
       int setting, int replicasOfFirst, int ownReplicas, @TempDir Path logDir)
       throws ReflectiveOperationException {

@@ -36,7 +36,8 @@ import org.logdiff.samples.Effort;
  * replicas of random histories, and again after one of their files was damaged or cut short.
  */
 class OrdinaryBatchesTest {
-  private static final int COUNT = Integer.getInteger("logdiff.histories", Effort.of(100, 300));
+  private static final int COUNT =
+      Integer.getInteger("logdiff.histories", Math.max(12, Effort.of(100, 300)));
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
   /** Entries of both offset and time indexes end at multiples of it. */

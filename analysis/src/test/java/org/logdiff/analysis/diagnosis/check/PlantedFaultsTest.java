@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.Histories;
@@ -20,6 +21,7 @@ import org.logdiff.analysis.model.ModelBatch;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.model.ReplicaWriter;
+import org.logdiff.samples.Effort;
 
 /** Faults planted in the files of healthy replicas: each is found, each as what it is. */
 class PlantedFaultsTest {
@@ -39,6 +41,7 @@ class PlantedFaultsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void anEntryThatIsGoneIsMissed() {
     eachEntry(
         (file, at) -> {
@@ -57,6 +60,7 @@ class PlantedFaultsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void anEntryThatBeginsAfterItsDataIsWrong() {
     eachEntry(
         (file, at) -> {
@@ -68,6 +72,7 @@ class PlantedFaultsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void anEntryWithoutItsAbortIsUnfoundedOrWrong() {
     eachEntry(
         (file, at) -> changed(changed(file, at + LAST_OFFSET, 1000), at + LAST_STABLE_OFFSET, 1000),

@@ -12,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.checkpoint.CleanShutdownMarker;
 import org.logdiff.format.checkpoint.OffsetCheckpoint;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /**
@@ -47,6 +49,7 @@ class ReplacedSegmentLawTest {
 
   @ParameterizedTest
   @CsvSource({"tv0, first", "tv0, second", "tv2, first", "tv2, second"})
+  @Tag(Effort.SLOW)
   void onlyABrokerThatWasDownIsBlamedForIndexesOfAnotherPass(
       String protocol, String pass, @TempDir Path temporary) throws IOException {
     Path before = stage(protocol, pass + "-pass-before");
@@ -105,6 +108,7 @@ class ReplacedSegmentLawTest {
   /** The segments that tar had listed are gone, and the active one is newer than that listing. */
   @ParameterizedTest
   @CsvSource({"tv0, first", "tv0, second", "tv2, first", "tv2, second"})
+  @Tag(Effort.SLOW)
   void aReplacedSegmentCanBeTheLastOneOfTheCopy(
       String protocol, String pass, @TempDir Path temporary) throws IOException {
     Path before = stage(protocol, pass + "-pass-before");

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.analysis.check.CheckLevel;
 import org.logdiff.analysis.check.CheckReport;
 import org.logdiff.analysis.evidence.config.GivenConfig;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 /**
@@ -27,6 +29,7 @@ class SameCheckupTest {
 
   @ParameterizedTest
   @CsvSource({"single, none, 60000", "rewritten, lz4, 100000", "transactions, none, 60000"})
+  @Tag(Effort.SLOW)
   void sameAnswerHoweverManyThreads(String shape, String codec, String records) throws IOException {
     String[] arguments = {
       directory.resolve("shape").toString(),

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.LongUnaryOperator;
+import org.logdiff.samples.Effort;
 
 /**
  * A version of Kafka whose own cleaner runs in these tests, with that version's jars in a class
@@ -35,6 +36,14 @@ public enum BrokerVersion {
   public final CleanerProfile profile;
   private final String directory;
   private ClassLoader loader;
+
+  /** For {@code @MethodSource}. */
+  public static final String TRIED = "org.logdiff.analysis.diagnosis.cleaner.BrokerVersion#tried";
+
+  /** The earlier versions are tried only before a release. */
+  public static List<BrokerVersion> tried() {
+    return Effort.isThorough() ? List.of(values()) : List.of(values()[values().length - 1]);
+  }
 
   BrokerVersion(String version, CleanerProfile profile) {
     this.directory = "kafka-" + version;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.evidence.replica.LogEnd;
 import org.logdiff.analysis.model.RamDirectory;
 import org.logdiff.format.TopicPartition;
@@ -46,11 +46,11 @@ class CapturedLogsOracleTest {
           RecordLimit.NONE.bytes());
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   void leavesTheSameBytes(BrokerVersion version) throws Exception {
     int passes = 0;
     for (Sample sample :
-        Effort.oneIn(BrokerVersion.values().length, version.ordinal(), Samples.all())) {
+        Effort.wholeOneIn(BrokerVersion.values().length, version.ordinal(), Samples.all())) {
       try (RamDirectory directory = new RamDirectory()) {
         Sample copy = sample.copyTo(directory.path());
         for (Path broker : copy.brokers()) {

@@ -19,7 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.HistoryGenerator;
@@ -39,7 +39,8 @@ import org.logdiff.samples.Samples;
 @Tag(Effort.SLOW)
 class ForecastOracleTest {
   private static final TopicPartition PARTITION = new TopicPartition("foo", 0);
-  private static final int HISTORIES = Integer.getInteger("logdiff.forecasts", Effort.of(12, 200));
+  private static final int HISTORIES =
+      Integer.getInteger("logdiff.forecasts", Effort.whole(12, 200));
   private static final long RETENTION_MS = 1000;
   private static final Set<Fate> KEPT =
       EnumSet.of(Fate.KEPT_AS_LATEST, Fate.KEPT_AS_CONTROL, Fate.KEPT_BY_OPEN_TRANSACTION);
@@ -55,11 +56,11 @@ class ForecastOracleTest {
   private final Map<Fate, Integer> met = new EnumMap<>(Fate.class);
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   void kafkasCleanerDoesWhatWasForecast(BrokerVersion version) throws Exception {
     int versions = BrokerVersion.values().length;
     List<Sample> samples =
-        new ArrayList<>(Effort.oneIn(versions, version.ordinal(), Samples.all()));
+        new ArrayList<>(Effort.wholeOneIn(versions, version.ordinal(), Samples.all()));
     // Few logs have a delete horizon or aborted records left, and each version is to meet both.
     samples.add(Samples.named("last-surviving-stamped-tombstone"));
     samples.add(Samples.named("lost-commit-marker-tv2-killed"));

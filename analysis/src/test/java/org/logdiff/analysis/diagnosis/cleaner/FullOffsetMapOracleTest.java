@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.CleaningReplay;
 import org.logdiff.analysis.CleaningRequest;
 import org.logdiff.analysis.Progress;
@@ -36,7 +36,7 @@ import org.logdiff.samples.Effort;
  * The replay against the cleaners of four versions of Kafka, while the offset map fills up in pass
  * after pass over aborted and committed transactions. Every version must meet KAFKA-21410.
  */
-@Tag(Effort.LONG)
+@Tag(Effort.SLOW)
 class FullOffsetMapOracleTest {
   private static final int LOGS = Integer.getInteger("logdiff.cleaner.logs", Effort.of(160, 1000));
   private static final long FIRST_SEED = Long.getLong("logdiff.seed", 1);
@@ -45,7 +45,7 @@ class FullOffsetMapOracleTest {
   private static final TopicPartition PARTITION = new TopicPartition("foo", 0);
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   @Execution(ExecutionMode.CONCURRENT)
   void leavesTheSameBytes(BrokerVersion version) throws Exception {
     int skipped = 0;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.model.Aftermath;
 import org.logdiff.analysis.model.BatchEncoding;
 import org.logdiff.analysis.model.HistoryGenerator;
@@ -37,7 +37,7 @@ import org.logdiff.samples.Effort;
  * old message formats; three passes each. Every version meets every row of the cleaner's tables.
  * With {@code -Dlogdiff.cleaner.logs=N} there are N logs, and every version cleans them all.
  */
-@Tag(Effort.LONG)
+@Tag(Effort.SLOW)
 class GeneratedLogsOracleTest {
   private static final String LOGS_PROPERTY = "logdiff.cleaner.logs";
   private static final int LOGS = Integer.getInteger(LOGS_PROPERTY, 1020);
@@ -52,7 +52,7 @@ class GeneratedLogsOracleTest {
   private static final TopicPartition PARTITION = new TopicPartition("foo", 0);
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   @Execution(ExecutionMode.CONCURRENT)
   void leavesTheSameBytes(BrokerVersion version) throws Exception {
     MetCases met = new MetCases();

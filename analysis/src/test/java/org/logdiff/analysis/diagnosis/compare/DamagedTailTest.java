@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -21,6 +22,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.samples.Effort;
 
 /**
  * Damage at the very end of a replica's log: a torn tail that its broker cuts off when it starts,
@@ -102,6 +104,7 @@ class DamagedTailTest {
 
   @ParameterizedTest
   @MethodSource("combinations")
+  @Tag(Effort.SLOW)
   void isATornTailOrRealDamage(Marker marker, Damage damage, Long recoveryPoint) {
     boolean isTorn =
         switch (marker) {

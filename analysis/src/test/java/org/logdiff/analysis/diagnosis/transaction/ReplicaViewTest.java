@@ -21,6 +21,7 @@ import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.SpanKind;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.index.TransactionIndex;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -59,6 +61,7 @@ class ReplicaViewTest {
         "stuck-lso-tv2-stopped",
         "stuck-lso-aborted-gravestone-tv2-killed"
       })
+  @Tag(Effort.SLOW)
   void isWhatKafkaServes(String name) throws IOException {
     Sample sample = Samples.named(name);
     for (Path broker : sample.brokers()) {

@@ -131,7 +131,7 @@ class AlignmentLawTest {
    */
   @ParameterizedTest
   @ValueSource(ints = {0, 60})
-  @Tag(Effort.SLOW)
+  @Tag(Effort.LONG)
   void aMillionTransactionsTakeLinearWork(int jitterMs) {
     int count = jitterMs == 0 ? 100_000 : 1_000_000;
     long ofTenth = readsToAlign(count / 10, jitterMs);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.logdiff.analysis.model.ReplicaState;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.samples.Effort;
 
 /** What the coordinator's log can and cannot hold against a replica. */
 class CoordinatorAgainstLogsTest {
@@ -66,6 +68,7 @@ class CoordinatorAgainstLogsTest {
    * The gap law holds even against a coordinator's log that has nothing to do with the partition.
    */
   @Test
+  @Tag(Effort.SLOW)
   void aReplicaIsNeverSaidToHaveMissedWhatItHasNoGapFor() {
     AtomicInteger missed = new AtomicInteger();
     Histories.forEach(

@@ -42,6 +42,7 @@ class OtherTrafficLawTest {
     "stuck-lso-tv2-killed, 8",
     "vanished-abort-tv2-killed-cleaned, 9"
   })
+  @Tag(Effort.SLOW)
   void trafficBetweenTheEntriesChangesNoFinding(String sample, long seed) throws IOException {
     assertSameAnswer(sample, new OtherTraffic(seed, 150 + new Random(seed).nextInt(150)));
   }

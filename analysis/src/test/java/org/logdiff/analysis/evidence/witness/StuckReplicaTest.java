@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.ComparedHistory;
 import org.logdiff.analysis.diagnosis.check.CheckedReplica;
@@ -23,6 +24,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.Trust;
 import org.logdiff.analysis.report.Verdict;
+import org.logdiff.samples.Effort;
 
 /**
  * Rows "ended but open" and "open without a reason" of table 5.2: a last stable offset that
@@ -176,6 +178,7 @@ class StuckReplicaTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void lastStableOffsetsThatDifferAreNeverPassedOver() {
     AtomicInteger differing = new AtomicInteger();
     Histories.forEach(

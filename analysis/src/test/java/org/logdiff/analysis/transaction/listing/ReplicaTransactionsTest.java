@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.diagnosis.transaction.health.TransactionPass;
 import org.logdiff.analysis.evidence.replica.Replica;
@@ -35,10 +36,11 @@ import org.logdiff.samples.Effort;
 class ReplicaTransactionsTest {
   // An eighth of these histories does not reach every kind of remark.
   private static final int RUNS =
-      Integer.getInteger("logdiff.listed.histories", Math.max(150, Effort.of(150, 300)));
+      Integer.getInteger("logdiff.listed.histories", Effort.whole(150, 300));
   private static final int ALL = Integer.MAX_VALUE;
 
   @Test
+  @Tag(Effort.SLOW)
   void randomHistories() {
     Set<Remark.Kind> met = EnumSet.noneOf(Remark.Kind.class);
     Set<Protocol> protocols = EnumSet.noneOf(Protocol.class);

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import org.logdiff.cli.Reports;
 import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
@@ -215,6 +217,7 @@ class HtmlReportTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void manyPartitionsAreBoundedAndSaySo() throws Exception {
     String written = Pages.of(Pages.partitions(20_000), false);
     Document page = Pages.parsed(written);

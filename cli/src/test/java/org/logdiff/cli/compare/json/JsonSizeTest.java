@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
@@ -19,6 +20,7 @@ import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
 
 class JsonSizeTest {
@@ -42,6 +44,7 @@ class JsonSizeTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void aVeryLargeFileIsAnnounced() throws IOException {
     String warning =
         JsonSize.warning(afterOutage(300_000), 50_000, KeyDisclosure.of(false)).orElseThrow();

@@ -215,7 +215,7 @@ class RecordDecoderTest {
     List<String> texts =
         new ArrayList<>(List.of("message M {".repeat(50_000), "import \"13-self.proto\";"));
     Random random = new Random(3);
-    for (int round = 0; round < Effort.of(100, 5000); round++) {
+    for (int round = 0; round < Effort.whole(100, 5000); round++) {
       int at = random.nextInt(whole.length());
       texts.add(
           round % 4 == 0

@@ -71,7 +71,7 @@ public final class MissingBeginnings {
     LostBeginning.addTo(draft, context);
     for (Gap gap : gaps) {
       if (gap.proof() == Proof.NONE) {
-        if (!gap.retention().refusesDeleteRecords() || !isNotedAsCompacted(gap)) {
+        if (!gap.retention().refusesDeleteRecords() || mayHaveLostCompact(gap)) {
           draft.addNotes(List.of(unknownRetention(gap)));
         }
         continue;
@@ -87,9 +87,16 @@ public final class MissingBeginnings {
     }
   }
 
-  private boolean isNotedAsCompacted(Gap gap) {
-    return CompactedLogStart.notes(context.replicas(), context.cluster().configuration()).stream()
-        .anyMatch(note -> gap.replica().name().equals(note.replica()));
+  /**
+   * Whether the topic has its policy from the brokers, and {@link CompactedLogStart} has no note. A
+   * topic whose own settings are not known may well have {@code compact,delete}.
+   */
+  private boolean mayHaveLostCompact(Gap gap) {
+    TopicConfiguration topic = context.cluster().configuration();
+    return topic.areOwnSettingsKnown()
+        && gap.holder().logEndOffset() >= gap.replica().logEndOffset()
+        && CompactedLogStart.notes(context.replicas(), topic).stream()
+            .noneMatch(note -> gap.replica().name().equals(note.replica()));
   }
 
   /** If only the cleaner's checkpoint tells the policy, the records are probably live values. */

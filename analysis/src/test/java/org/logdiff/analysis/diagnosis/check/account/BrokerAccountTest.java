@@ -20,6 +20,7 @@ import org.apache.kafka.common.metadata.RemoveTopicRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -73,6 +75,7 @@ class BrokerAccountTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void everyCapturedRecordIsAccountedFor() throws IOException {
     for (Sample sample : Samples.all()) {
       for (Path broker : sample.brokers()) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Samples;
 
@@ -37,6 +39,7 @@ class AtStartTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag(Effort.SLOW)
   void holds(AtStart statement) throws IOException {
     switch (statement) {
       case CUTS_TORN_BATCH ->

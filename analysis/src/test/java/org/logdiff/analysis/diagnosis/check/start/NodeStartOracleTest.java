@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.command.start.MetadataVersions;
 import org.logdiff.analysis.command.start.StartReport;
 import org.logdiff.analysis.command.start.StartRequest;
@@ -33,11 +33,11 @@ import org.logdiff.samples.Effort;
  * version. More of them: {@code -Dlogdiff.starts=N}, from {@code -Dlogdiff.seed=N} on.
  */
 class NodeStartOracleTest {
-  private static final int COUNT = Integer.getInteger("logdiff.starts", Effort.of(25, 300));
+  private static final int COUNT = Integer.getInteger("logdiff.starts", Effort.whole(25, 300));
   private static final long SEED = Long.getLong("logdiff.seed", 0);
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   void saysThatTheNodeExitsExactlyIfKafkaDoes(BrokerVersion version) throws Exception {
     List<String> wrong = new ArrayList<>();
     Set<StartReport.Answer> answers = new HashSet<>();
@@ -72,7 +72,7 @@ class NodeStartOracleTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   void knowsTheFeatureLevelsOfTheRelease(BrokerVersion version) throws Exception {
     MetadataVersions release = release(version);
     Map<?, ?> supported = (Map<?, ?>) call(version, "features");

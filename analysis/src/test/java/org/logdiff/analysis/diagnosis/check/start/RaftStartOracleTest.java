@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.cleaner.BrokerVersion;
 import org.logdiff.analysis.evidence.config.GivenConfig;
@@ -39,7 +39,7 @@ class RaftStartOracleTest {
           Hazard.Cause.CUT_SNAPSHOT, Hazard.Cause.CUT_SPARE_SNAPSHOT, Hazard.Cause.METADATA_GAP);
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   void predictsWhatKafkaDoes(BrokerVersion version) throws Exception {
     List<String> wrong = new ArrayList<>();
     Set<Boolean> outcomes = new HashSet<>();

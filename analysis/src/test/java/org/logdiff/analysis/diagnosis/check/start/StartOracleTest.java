@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.analysis.diagnosis.cleaner.BrokerVersion;
 import org.logdiff.analysis.diagnosis.cleaner.CleanerProfile;
@@ -48,7 +48,7 @@ class StartOracleTest {
   private static final int OLD_VALUE_POSITION = 34;
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   void predictsWhatKafkaDoes(BrokerVersion version) throws Exception {
     List<String> wrong = new ArrayList<>();
     Set<Object> outcomes = new HashSet<>();
@@ -81,7 +81,7 @@ class StartOracleTest {
 
   /** Each message of magic 1 in turn has no gzip stream, under a checksum that fits. */
   @ParameterizedTest
-  @EnumSource
+  @MethodSource(BrokerVersion.TRIED)
   void predictsWhatOldMessagesDoThatCannotBeDecompressed(BrokerVersion version) throws Exception {
     Path source = Samples.named("healthy").broker("kafka2");
     Path old = Samples.named("lost-tombstone-magic1-gzip").broker("kafka2").resolve("foo-0");

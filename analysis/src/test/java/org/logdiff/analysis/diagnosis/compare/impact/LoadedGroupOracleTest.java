@@ -27,10 +27,12 @@ import org.apache.kafka.coordinator.group.generated.GroupMetadataValue;
 import org.apache.kafka.coordinator.group.metrics.GroupCoordinatorMetricsShard;
 import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
 import org.apache.kafka.timeline.SnapshotRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.message.InternalTopic;
 import org.logdiff.format.message.MessageReading;
+import org.logdiff.samples.Effort;
 
 /**
  * Random records of one group are loaded by Kafka's own group coordinator too: both refuse the same
@@ -48,6 +50,7 @@ class LoadedGroupOracleTest {
   };
 
   @Test
+  @Tag(Effort.SLOW)
   void bothRefuseTheSameRecord() throws ReflectiveOperationException {
     Set<LoadedGroup.Refusal> seen = EnumSet.noneOf(LoadedGroup.Refusal.class);
     for (int seed = 0; seed < Integer.getInteger("oracle.groups", 1500); seed++) {

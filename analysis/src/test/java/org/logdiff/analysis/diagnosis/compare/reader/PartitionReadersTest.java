@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 
@@ -322,6 +324,7 @@ class PartitionReadersTest {
     "0, 202, SPARED",
     "201, 202, SPARED"
   })
+  @Tag(Effort.SLOW)
   void aGroupThatReadTheValueAndNotTheTombstoneIsNotSpared(long during, long after, String wanted) {
     UnaryOperator<String> ofEach =
         value ->

@@ -21,7 +21,7 @@ import org.logdiff.samples.Effort;
 @Tag(Effort.SLOW)
 class TransactionLifeTest {
   /** The shares that the test limits mean nothing in fewer lives. */
-  private static final int LIVES = Math.max(60, Effort.of(60, 1000));
+  private static final int LIVES = 60;
 
   @TempDir Path work;
 

@@ -62,6 +62,7 @@ class TraceGroupsTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void timestampsGiveNoDataAnOutcomeAfterCompaction() {
     for (int seed = 0; seed < SEEDS; seed++) {
       write(new Random(seed), true, TRANSACTIONS);

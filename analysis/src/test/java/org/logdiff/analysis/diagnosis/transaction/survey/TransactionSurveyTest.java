@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
@@ -78,6 +79,7 @@ import org.logdiff.analysis.transaction.listing.TransactionFilter;
 import org.logdiff.analysis.transaction.listing.TransactionsReport;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.internal.TransactionStatus;
+import org.logdiff.samples.Effort;
 
 /** The rows of docs/reference/transactions.md, with the plan that each leads to. */
 class TransactionSurveyTest {
@@ -687,6 +689,7 @@ class TransactionSurveyTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void aTransactionAfterAnAbortIsNotDoubtedWithoutASign() throws IOException {
     for (int seed = 0; seed < 40; seed++) {
       Random random = new Random(seed * 0x9E3779B97F4A7C15L);
@@ -1192,6 +1195,7 @@ class TransactionSurveyTest {
 
   /** A coordinator that returns after the timeout aborts within seconds. */
   @Test
+  @Tag(Effort.SLOW)
   void openRecordsAreSavedBeforeAnyStepThatLetsTheirCoordinatorAbort() throws IOException {
     for (int seed = 0; seed < 40; seed++) {
       Random random = new Random(seed * 0x9E3779B97F4A7C15L);

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.Comparison;
@@ -32,6 +33,7 @@ import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 
 /**
  * A veto only withdraws an outcome. Each history is judged without a second witness, and with one
@@ -59,6 +61,7 @@ class VetoLawTest {
   private record Answer(Set<String> claims, boolean plansMarker, boolean showsVeto) {}
 
   @Test
+  @Tag(Effort.SLOW)
   void aVetoNeverAddsBlameAndNeverPlansAMarker() throws IOException {
     List<String> problems = new ArrayList<>();
     Set<Witness> stoppingMarkers = EnumSet.noneOf(Witness.class);

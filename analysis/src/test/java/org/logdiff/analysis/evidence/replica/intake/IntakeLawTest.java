@@ -14,11 +14,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.evidence.replica.intake.GivenEntry.Use;
 import org.logdiff.format.disk.DirectoryEntry;
 import org.logdiff.format.disk.EvidenceView;
+import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 
 /**
@@ -54,6 +56,7 @@ class IntakeLawTest {
   @TempDir Path temporary;
 
   @Test
+  @Tag(Effort.SLOW)
   void nothingIsPassedOver() throws IOException {
     Path broker = Samples.named("lost-tombstone").broker("kafka1");
     for (int seed = 0; seed < DIRECTORIES; seed++) {

@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.logdiff.samples.Effort;
 
 class KeyTableTest {
   private static final int STATES = 3;
@@ -73,6 +75,7 @@ class KeyTableTest {
   }
 
   @Test
+  @Tag(Effort.SLOW)
   void whatDoesNotFitIsWorkedOffInRounds() {
     int rounds = rounds(new KeyTable(new PagePool(SCANTY_BYTES)), () -> {});
     assertTrue(rounds > 4, "rounds: " + rounds);

@@ -5,13 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.logdiff.samples.Effort;
 
 class LongTableTest {
   /** Few bits make many equal values, and all bits make differences that overflow. */
   @ParameterizedTest
   @ValueSource(ints = {1, 8, 50, 64})
+  @Tag(Effort.SLOW)
   void sortsAsAListOfItsRowsDoes(int bits) {
     SplittableRandom random = new SplittableRandom(bits);
     for (int size : new int[] {0, 1, 2, 64, 67, 20_000, bits == 50 ? 600_000 : 300}) {
