@@ -809,4 +809,18 @@ class MarkerJudgeTest {
             .starts(base, base),
         "MARKER_ELSEWHERE: 1 lacks the end of p1 %d..%d at %d".formatted(base, base, base + 2));
   }
+
+  /** The log has only the batch, and no snapshot that would tell a broker of its transaction. */
+  @Test
+  void dataBelowTheLogStartOpensNoTransaction() {
+    WrittenHistory history =
+        WrittenHistory.of(
+            """
+            0 data p1 e0 **
+            1 data p2 e0 **
+            2 commit p2 e0 **
+            """);
+
+    assertEquals(List.of(0L, 3L), history.starts(0, 1).lastStableOffsets());
+  }
 }
