@@ -821,6 +821,7 @@ class MarkerJudgeTest {
             2 commit p2 e0 **
             """);
 
-    assertEquals(List.of(0L, 3L), history.starts(0, 1).lastStableOffsets());
+    assertEquals(OptionalLong.of(0), history.firstOpenOffset(0, 0));
+    assertEquals(OptionalLong.empty(), history.firstOpenOffset(0, 1));
   }
 }

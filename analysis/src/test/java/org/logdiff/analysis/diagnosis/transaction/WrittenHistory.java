@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.logdiff.analysis.evidence.replica.LeaderEpochs;
 import org.logdiff.analysis.evidence.replica.key.PagePool;
@@ -151,6 +152,11 @@ final class WrittenHistory {
               .orElse(ends[r]));
     }
     return offsets;
+  }
+
+  /** As if DeleteRecords had raised the log start within the first segment. */
+  OptionalLong firstOpenOffset(int replica, long logStartOffset) {
+    return StableOffset.firstOpen(replica, events(), logStartOffset, InheritedTransactions.none());
   }
 
   private List<ReplicaRange> ranges() {
