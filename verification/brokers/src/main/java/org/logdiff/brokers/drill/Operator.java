@@ -43,6 +43,8 @@ final class Operator {
   private final Map<Server, Answer> startAnswers = new HashMap<>();
 
   /** The arguments of the runs that have examined the brokers' present files. */
+  private boolean hasAskedCluster;
+
   private final Set<String> questions = new LinkedHashSet<>();
 
   private boolean hasAskedStart;
@@ -83,6 +85,11 @@ final class Operator {
   /** The same entry, without any copies. */
   void compareRunningCluster(String topic) throws Exception {
     follow(ask("--bootstrap-server \"$BOOTSTRAP_SERVER\" --topic " + topic + " --plan"));
+  }
+
+  /** What the printed plan has where its JSON has a placeholder for the evidence. */
+  String lastEvidence() throws IOException {
+    return hasAskedCluster ? "--bootstrap-server \"$BOOTSTRAP_SERVER\"" : allLogDirs();
   }
 
   /** The same entry, if no broker runs that could describe the topics. */
@@ -392,6 +399,8 @@ final class Operator {
     if (gist.isEmpty()) {
       answer.steps().forEach(step -> gist.add(step.title()));
     }
+    // The start of another broker can have the same findings, and a question of its own.
+    answer.steps().stream().map(Step::type).filter("decide"::equals).forEach(gist::add);
     return gist;
   }
 
@@ -449,6 +458,7 @@ final class Operator {
     if (result.answers().isEmpty()) {
       throw new IllegalStateException("logdiff gives no answer: " + result.firstLine());
     }
+    hasAskedCluster = arguments.startsWith("--bootstrap-server ");
     hasAskedStart |= arguments.startsWith("start ");
     if (arguments.matches("(usage |check |risk |txns )?(kafka\\d|--bootstrap-server ).*")) {
       questions.add(arguments);

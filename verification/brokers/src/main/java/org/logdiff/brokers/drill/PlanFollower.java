@@ -319,7 +319,11 @@ final class PlanFollower {
       // A plan that repeats the operator's command also repeats the --json of the terminal.
       runOnce(
           answered(command)
-              .replace("DIR DIR...", operator.allLogDirs())
+              .replace(
+                  "DIR DIR...",
+                  command.contains("--disputed-keys")
+                      ? operator.lastEvidence()
+                      : operator.allLogDirs())
               .replace("export DIR...", "export " + operator.allLogDirs())
               .replaceFirst(" --json \\S+", ""),
           Map.of());
