@@ -14,6 +14,15 @@ record Answer(int status, String text, JsonNode json) {
     return json.path("schema").asText().startsWith("logdiff-" + command + "/");
   }
 
+  /**
+   * Whether chapter 4 of the manual lets the broker start after this answer of {@code start}.
+   * Errors of other brokers give the status 1 too, and do not keep this broker stopped.
+   */
+  boolean allowsStart() {
+    return status == 0
+        || text.lines().anyMatch(line -> line.matches("Broker .*: no fault was found .*"));
+  }
+
   /** The actions of its plan, or the steps of {@code export} and {@code salvage}, in order. */
   List<Step> steps() {
     return steps(Set.of());

@@ -306,7 +306,7 @@ final class Operator {
       Answer answer = askStart(broker);
       if (isNews(answer)) {
         follow(answer);
-      } else if (answer.status() == 0) {
+      } else if (answer.allowsStart()) {
         start(List.of(broker));
       } else {
         scene.failures.add(
