@@ -114,6 +114,32 @@
         <version>3.22.0</version>
       </dependency>
       <dependency>
+        <!-- These five come with Wire, fastexcel-reader and the validator, in older versions. -->
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-stdlib</artifactId>
+        <version>2.5.0</version>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.okio</groupId>
+        <artifactId>okio-jvm</artifactId>
+        <version>3.19.0</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml</groupId>
+        <artifactId>aalto-xml</artifactId>
+        <version>1.5.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.codehaus.woodstox</groupId>
+        <artifactId>stax2-api</artifactId>
+        <version>4.4.0</version>
+      </dependency>
+      <dependency>
+        <groupId>com.ethlo.time</groupId>
+        <artifactId>itu</artifactId>
+        <version>1.17.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>1.13</version>
@@ -156,7 +182,7 @@
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
-        <version>2.0.8</version>
+        <version>3.0.9</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -169,6 +195,12 @@
         <version>0.33.0</version>
       </dependency>
       <dependency>
+        <groupId>tools.jackson.core</groupId>
+        <artifactId>jackson-databind</artifactId>
+        <version>3.3.1</version>
+      </dependency>
+      <dependency>
+        <!-- For Avro, and for the harness, which runs on the class path of Kafka's brokers. -->
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>2.23.1</version>
@@ -263,10 +295,10 @@
               <!-- Else the JVM makes code for each concatenation when it first meets it: a tenth of a short run. -->
               <arg>-XDstringConcat=inline</arg>
               <!-- Error Prone, which needs what .mvn/jvm.config opens. Errors only: -Werror would make its warnings errors
-                   too. -->
+                   too. ParameterName checks the comments that name the fields of the JSON writers. -->
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
+              <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:ParameterName:ERROR</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>

@@ -84,11 +84,12 @@
             <configuration>
               <outputFile>${project.build.directory}/logdiff-spark.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
-              <!-- The codecs, Jackson and SnakeYAML are those of Spark. Apache Commons is our own copy, so that its version does not depend on Spark's. -->
+              <!-- The codecs, Jackson's annotations and SnakeYAML are those of Spark, which has no Jackson 3. Apache Commons is our own copy, so that its version does not depend on Spark's. -->
               <artifactSet>
                 <includes>
                   <include>org.logdiff:*</include>
                   <include>com.dynatrace.hash4j:*</include>
+                  <include>tools.jackson.core:*</include>
                   <include>info.picocli:*</include>
                   <include>org.jline:jline-terminal</include>
                   <include>org.apache.commons:commons-compress</include>

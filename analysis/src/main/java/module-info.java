@@ -2,7 +2,7 @@
 module org.logdiff.analysis {
   requires transitive org.logdiff.format;
   requires com.dynatrace.hash4j;
-  requires com.fasterxml.jackson.databind;
+  requires tools.jackson.databind;
   requires org.yaml.snakeyaml;
 
   exports org.logdiff.analysis;
@@ -16,7 +16,7 @@ module org.logdiff.analysis {
 
   // The stored records of fetched and of slim copies.
   opens org.logdiff.analysis.evidence.fetched to
-      com.fasterxml.jackson.databind;
+      tools.jackson.databind;
   opens org.logdiff.analysis.evidence.replica.slim to
-      com.fasterxml.jackson.databind;
+      tools.jackson.databind;
 }

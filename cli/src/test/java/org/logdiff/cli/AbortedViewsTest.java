@@ -3,10 +3,10 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Broker 2 has missed a COMMIT, so the producer's next ABORT covers committed records there. */
 class AbortedViewsTest {
@@ -25,7 +25,7 @@ class AbortedViewsTest {
   @Test
   void theJsonSaysWhoseViewAnEntryIs() throws IOException {
     JsonNode aborts = JsonRun.of("txns", SAMPLE, "--topic", "foo", "--aborted").get("aborts");
-    assertEquals(List.of("false", "true"), aborts.findValuesAsText("lacksEarlierMarker"));
-    assertEquals("kafka2", aborts.at("/1/replicas/0").asText());
+    assertEquals(List.of("false", "true"), aborts.findValuesAsString("lacksEarlierMarker"));
+    assertEquals("kafka2", aborts.at("/1/replicas/0").asString());
   }
 }

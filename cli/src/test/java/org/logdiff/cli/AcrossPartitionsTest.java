@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Groups and sibling partitions, held against what the consumers and the producer of a capture
@@ -66,7 +66,7 @@ class AcrossPartitionsTest {
     JsonNode findings =
         JsonRun.of(without("__transaction_state-0"), "-p", "foo-0").at("/partitions/0/findings");
     assertEquals(
-        List.of("lost-abort-marker", "split-transaction"), findings.findValuesAsText("id"));
+        List.of("lost-abort-marker", "split-transaction"), findings.findValuesAsString("id"));
     assertTrue(
         findings
             .get(0)
@@ -115,8 +115,8 @@ class AcrossPartitionsTest {
           if (part.path("partition").equals(written.path("partition"))
               && part.at("/data/0").equals(written.path("firstOffset"))) {
             seen++;
-            String outcome = written.path("outcome").asText().toLowerCase(Locale.ROOT);
-            assertTrue(whole.path("outcome").asText().startsWith(outcome), written::toString);
+            String outcome = written.path("outcome").asString().toLowerCase(Locale.ROOT);
+            assertTrue(whole.path("outcome").asString().startsWith(outcome), written::toString);
             assertEquals(
                 name.equals(SAMPLE) && outcome.equals("abort"),
                 whole.path("holdsInPart").asBoolean(),
@@ -140,8 +140,8 @@ class AcrossPartitionsTest {
     Map<String, String> told = new HashMap<>();
     JsonRun.of(sample, "-p", "foo-0")
         .at("/partitions/0/readers")
-        .forEach(
-            reader -> told.put(reader.path("group").asText(), reader.path("standing").asText()));
+        .forEach(reader ->
+            told.put(reader.path("group").asString(), reader.path("standing").asString()));
     return told;
   }
 }

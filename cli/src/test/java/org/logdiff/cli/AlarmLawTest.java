@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.brokers.mock.ProtocolMock;
 import org.logdiff.cli.WatchedCluster.Run;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Random lives of a cluster with the scheduled runs, and with runs by hand. The model knows which
@@ -433,10 +433,10 @@ class AlarmLawTest {
       return run.json()
           .at("/state/earlierFindings")
           .valueStream()
-          .filter(each -> each.path("partition").asText().matches(topic + "-0"))
-          .filter(each -> each.path("id").asText().equals("lost-end-marker"))
-          .filter(each -> each.path("doubt").asText().equals("unproven"))
-          .map(each -> each.path("fingerprint").asText())
+          .filter(each -> each.path("partition").asString().matches(topic + "-0"))
+          .filter(each -> each.path("id").asString().equals("lost-end-marker"))
+          .filter(each -> each.path("doubt").asString().equals("unproven"))
+          .map(each -> each.path("fingerprint").asString())
           .toList();
     }
 
@@ -450,11 +450,14 @@ class AlarmLawTest {
     private void noteFound(Run run) {
       for (JsonNode partition : run.json().path("partitions")) {
         for (JsonNode finding : partition.findParents("fingerprint")) {
-          if (finding.path("id").asText().startsWith("lost-")) {
+          if (finding.path("id").asString().startsWith("lost-")) {
             losses.stream()
-                .filter(each -> partition.path("partition").asText().equals(each.topic + "-0"))
+                .filter(each -> partition.path("partition").asString().equals(each.topic + "-0"))
                 .filter(each ->
-                    finding.path("summary").asText().matches(".*offsets? " + each.offset + "\\b.*"))
+                    finding
+                        .path("summary")
+                        .asString()
+                        .matches(".*offsets? " + each.offset + "\\b.*"))
                 .forEach(found::add);
           }
         }

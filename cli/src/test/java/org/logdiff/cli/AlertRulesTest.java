@@ -1,6 +1,5 @@
 package org.logdiff.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Prometheus' own {@code promtool} evaluates the alert rules of deploy/alerts.yaml on the metrics

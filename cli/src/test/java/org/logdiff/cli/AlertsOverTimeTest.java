@@ -3,8 +3,6 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.logdiff.samples.Effort;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What the on-call engineer gets from deploy/alerts.yaml, and when. */
 class AlertsOverTimeTest {
@@ -40,13 +40,14 @@ class AlertsOverTimeTest {
             .filter(line -> line.startsWith("### "))
             .map(line -> line.substring("### ".length()))
             .toList();
-    assertEquals(rules.findValuesAsText("alert"), sections);
+    assertEquals(rules.findValuesAsString("alert"), sections);
     for (JsonNode rule : rules) {
-      String name = rule.get("alert").asText();
+      String name = rule.get("alert").asString();
       JsonNode annotations = rule.get("annotations");
       assertEquals(
-          RUNBOOK + "#" + name.toLowerCase(Locale.ROOT), annotations.path("runbook_url").asText());
-      assertTrue(annotations.path("summary").asText().contains("$labels.run"), name);
+          RUNBOOK + "#" + name.toLowerCase(Locale.ROOT),
+          annotations.path("runbook_url").asString());
+      assertTrue(annotations.path("summary").asString().contains("$labels.run"), name);
       assertTrue(annotations.has("description") && annotations.has("status_page_url"), name);
     }
   }

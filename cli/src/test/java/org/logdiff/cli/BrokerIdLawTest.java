@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A report identifies brokers by their ids, so the names of the directories decide nothing. The
@@ -180,7 +180,7 @@ class BrokerIdLawTest {
       addFields(pointer + "/" + i, node.get(i), fields);
     }
     if (node.isValueNode()) {
-      fields.add(new Field(pointer, node.asText().replaceAll("\\b[0-9a-f]{24}\\b|'", "")));
+      fields.add(new Field(pointer, node.asString().replaceAll("\\b[0-9a-f]{24}\\b|'", "")));
     }
   }
 }

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.luben.zstd.ZstdInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +36,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The brokers' text logs in the forms in which people have them, on a real cluster with ZooKeeper
@@ -361,7 +361,7 @@ class BrokerLogsOptionTest {
     run(1, "--broker-logs", SAMPLE.resolve("logs"), "--json", report);
     JsonNode cited = JSON.readTree(report.toFile()).at("/partitions/0/findings/0/logLines/1");
     String line =
-        Files.readAllLines(SAMPLE.resolve("logs").resolve(cited.get("file").asText()))
+        Files.readAllLines(SAMPLE.resolve("logs").resolve(cited.get("file").asString()))
             .get(cited.get("line").asInt() - 1);
     assertTrue(line.contains("[Broker id=2] Follower foo-0 starts at"), line);
 

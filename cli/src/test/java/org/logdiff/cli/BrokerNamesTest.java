@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** People read "broker 2", and its directory once. Programs go on reading the stored names. */
 class BrokerNamesTest {
@@ -80,7 +80,7 @@ class BrokerNamesTest {
             .replace("(kafka2)", "(data)"),
         run(words));
     JsonNode report = new ObjectMapper().readTree(run(words + " --json -"));
-    assertEquals("data", report.at("/partitions/0/wrong/0").asText());
+    assertEquals("data", report.at("/partitions/0/wrong/0").asString());
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.output.json.JsonTree;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
 
 /** The commands that speak about the cleaner say the same of one log. */
 class CleanerAgreementTest {
@@ -52,7 +52,7 @@ class CleanerAgreementTest {
     for (int base : List.of(0, 2, 4)) {
       write(1, "foo-0", 0);
       damage(base);
-      List<String> steps = usage("--deep", "-t", "foo").get("plan").findValuesAsText("type");
+      List<String> steps = usage("--deep", "-t", "foo").get("plan").findValuesAsString("type");
       assertEquals(
           List.of(
               "keep-uncommitted-tail",
@@ -83,7 +83,7 @@ class CleanerAgreementTest {
         file(1, "foo-0", 4, "log"),
         Arrays.copyOf(batch(6, 0, "late", "v"), 65),
         StandardOpenOption.APPEND);
-    assertFalse(usage("--deep").findValuesAsText("id").contains("damaged-batch"));
+    assertFalse(usage("--deep").findValuesAsString("id").contains("damaged-batch"));
   }
 
   @Test

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +21,8 @@ import org.logdiff.cli.output.json.Names;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The cleaners' table, against what the captures recorded. ForecastOracleTest has the future. */
 @Tag(Effort.SLOW)
@@ -69,12 +69,12 @@ class CleanerTableTest {
                       .get("replicas")
                       .get(i)
                       .get("name")
-                      .asText()
+                      .asString()
                       .equals("kafka" + truth.get("broker"))
                   && row.get("firstOffset").asLong() <= offset
                   && offset <= row.get("lastOffset").asLong();
         }
-        String fate = row.get("cells").get(i).get("fate").asText();
+        String fate = row.get("cells").get(i).get("fate").asString();
         assertEquals(
             hasMissed,
             Set.of("never-received", "received-empty", "beyond-log-end").contains(fate),
@@ -114,8 +114,8 @@ class CleanerTableTest {
   @Test
   void aCandidateOffsetIsShownWithItsLoss() throws IOException {
     JsonNode sections = JsonRun.of("clean", LOST, "--explain", 6).get("sections");
-    assertEquals("absent", sections.at("/0/rows/0/cells/1/fate").asText());
-    assertEquals("lost-tombstone", sections.at("/1/finding").asText());
+    assertEquals("absent", sections.at("/0/rows/0/cells/1/fate").asString());
+    assertEquals("lost-tombstone", sections.at("/1/finding").asString());
     String why = run(0, "shell " + LOST + " -p foo-0 -c", "why 6");
     assertHas("No replica has a record at offset 6", why);
     assertFalse(why.contains("Absent"), why);
@@ -179,7 +179,7 @@ class CleanerTableTest {
         "unknown",
         JsonRun.of("clean", copy.broker("kafka1"), copy.broker("kafka3"), "--explain", 2)
             .at("/sections/0/rows/0/cells/0/fate")
-            .asText());
+            .asString());
   }
 
   @Test

@@ -7,7 +7,6 @@ import static org.logdiff.cli.SlimRuns.collect;
 import static org.logdiff.cli.SlimRuns.run;
 import static org.logdiff.cli.SlimRuns.unpacked;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -49,6 +48,7 @@ import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /** What a slim copy must not hold, and what must not be done with one. */
 @Tag(Effort.SLOW)

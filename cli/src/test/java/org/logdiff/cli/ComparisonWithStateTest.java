@@ -42,14 +42,14 @@ class ComparisonWithStateTest {
     return run.json()
         .path("partitions")
         .valueStream()
-        .map(each -> each.path("partition").asText())
+        .map(each -> each.path("partition").asString())
         .toList();
   }
 
   @Test
   void aBudgetTakesEachPartitionInTurnAndNothingElseCountsAsConsistent() throws IOException {
     Run first = expect(3, cluster.compare(ONE_PARTITION), "Never compared: orders (4 partitions)");
-    assertEquals("undetermined", first.json().path("verdict").asText());
+    assertEquals("undetermined", first.json().path("verdict").asString());
     assertFalse(first.out().startsWith("orders-0"), first.out());
     assertTrue(first.metrics().contains("standing=\"never-compared\"} 4"), first.metrics());
     for (int night = 1; night <= 5; night++) {
@@ -164,7 +164,7 @@ class ComparisonWithStateTest {
   void riskWithRecordsObservesToo() throws IOException {
     expect(0, cluster.run(Stream.of("risk", "--state=" + cluster.state)));
     cluster.brokers.stop(2);
-    assertEquals("early", cluster.watch().json().at("/outages/0/stage").asText());
+    assertEquals("early", cluster.watch().json().at("/outages/0/stage").asString());
   }
 
   @Test

@@ -3,13 +3,13 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Clusters of Kafka 4.4.0 that were copied while partitions with open transactions had no leader.
@@ -36,7 +36,7 @@ class CopiesInOutageTest {
   void aCompletedTransactionWithoutItsMarkerIsNotConsistent() throws IOException {
     JsonNode compared =
         JsonRun.of("compare", cluster("empty-isr"), "-p", "tc-0").at("/partitions/0");
-    assertEquals("undetermined", compared.path("verdict").asText());
+    assertEquals("undetermined", compared.path("verdict").asString());
     assertTrue(compared.path("notExamined").toString().contains("for offsets 6-7"));
   }
 }

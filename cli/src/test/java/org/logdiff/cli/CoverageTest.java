@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -23,6 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** No answer is green without saying what it did not cover. */
 class CoverageTest {
@@ -296,7 +296,7 @@ class CoverageTest {
     JsonNode compared =
         JsonRun.of(
             copy("kafka1", "a", without), archive, copy("kafka3", "a", without), "-p", "foo-0");
-    assertEquals("undetermined", compared.at("/partitions/0/verdict").asText());
+    assertEquals("undetermined", compared.at("/partitions/0/verdict").asString());
   }
 
   @Test
@@ -328,8 +328,8 @@ class CoverageTest {
             JsonRun.of("check", broker, "-p", "foo-0"))) {
       List<JsonNode> findings = report.findParents("severity");
       assertEquals(1, findings.size(), findings::toString);
-      assertEquals("missing-segment", findings.get(0).path("id").asText());
-      assertTrue(findings.get(0).path("summary").asText().startsWith("offsets 592 to 672"));
+      assertEquals("missing-segment", findings.get(0).path("id").asString());
+      assertTrue(findings.get(0).path("summary").asString().startsWith("offsets 592 to 672"));
     }
     assertRun(3, "no segment holds offsets 592 to 672", run("start", broker));
     assertRun(3, "the segment at offset 592 is missing", run("key", "x", broker, "-p", "foo-0"));
@@ -377,7 +377,7 @@ class CoverageTest {
 
     assertEquals("[]", alone.path("wrong").toString());
     assertEquals("[\"kafka2\"]", described.path("wrong").toString());
-    assertEquals("tombstone-gone-before-catch-up", described.at("/findings/0/id").asText());
+    assertEquals("tombstone-gone-before-catch-up", described.at("/findings/0/id").asString());
   }
 
   @ParameterizedTest
@@ -395,7 +395,7 @@ class CoverageTest {
     Path described =
         Files.writeString(
             folder.resolve("topics.txt"), DESCRIPTION.replace("Isr: 1,3", "Isr: " + isr));
-    return JsonRun.of("start", broker, "--config", described).path("answer").asText();
+    return JsonRun.of("start", broker, "--config", described).path("answer").asString();
   }
 
   /** One active segment is preallocated. */

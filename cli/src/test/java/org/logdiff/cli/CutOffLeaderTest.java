@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A frozen leader of Kafka 4.4.0 went on taking records while the coordinator skipped its markers.
@@ -39,7 +39,7 @@ class CutOffLeaderTest {
   }
 
   private static void assertHas(JsonNode answer, String field, String pattern) {
-    List<String> texts = answer.findValuesAsText(field);
+    List<String> texts = answer.findValuesAsString(field);
     assertTrue(texts.stream().anyMatch(each -> each.matches(pattern)), texts.toString());
   }
 
@@ -47,14 +47,14 @@ class CutOffLeaderTest {
   @Test
   void aHarmlessSkipDoesNotHideTheNextOneWhoseRecordIsCompactedAway() throws IOException {
     JsonNode compared = answer("compare", "compacted-3");
-    assertEquals("undetermined", compared.at("/partitions/0/verdict").asText());
+    assertEquals("undetermined", compared.at("/partitions/0/verdict").asString());
     assertHas(compared, "what", ".* marker of producer 7 for offsets? 44.*");
   }
 
   @Test
   void checkBlamesNoReplicaForAHarmlessSkip() throws IOException {
     JsonNode checked = JsonRun.of("check", brokers.get(0), "-p", "compacted-3");
-    assertFalse(checked.findValuesAsText("id").contains("lost-end-marker"));
+    assertFalse(checked.findValuesAsString("id").contains("lost-end-marker"));
     assertHas(checked, "why", ".*offset 41 has the right outcome, but not its own marker.*");
   }
 

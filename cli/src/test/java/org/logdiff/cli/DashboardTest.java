@@ -3,7 +3,6 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** The queries of deploy/dashboard.json. */
 class DashboardTest {
@@ -23,7 +23,7 @@ class DashboardTest {
     InstalledTool.assume("promtool");
     List<Map<String, String>> rules =
         new ObjectMapper()
-            .readTree(DASHBOARD.toFile()).findValuesAsText("expr").stream()
+            .readTree(DASHBOARD.toFile()).findValuesAsString("expr").stream()
                 .map(query -> Map.of("record", "panel", "expr", query.replace("$run", ".+")))
                 .toList();
     assertFalse(rules.isEmpty());

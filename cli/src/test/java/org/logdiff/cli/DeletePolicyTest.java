@@ -31,7 +31,7 @@ class DeletePolicyTest {
     assertTrue(text.contains("Broker 3 has 4 records that broker 1"), text);
     assertEquals(
         List.of("export-uncompacted-records"),
-        JsonRun.of(cluster, DELETE).get("plan").findValuesAsText("type"));
+        JsonRun.of(cluster, DELETE).get("plan").findValuesAsString("type"));
     assertTrue(run(0, cluster, COMPACT).out().startsWith("foo-0: consistent. "));
   }
 

@@ -3,8 +3,6 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +16,8 @@ import org.logdiff.cli.command.Build;
 import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The Deployment in the folder {@code deploy} must fit the program. */
 class DeploymentTest {
@@ -38,9 +38,9 @@ class DeploymentTest {
   @Test
   void theChartAndTheImageHaveTheVersionOfTheProgram() throws IOException {
     String version = Build.current().version().replace("+unreleased", "");
-    assertEquals(version, manifest("Chart").get("version").asText());
-    assertEquals(version, manifest("Chart").get("appVersion").asText());
-    assertEquals(version, manifest("kustomization").at("/images/0/newTag").asText());
+    assertEquals(version, manifest("Chart").get("version").asString());
+    assertEquals(version, manifest("Chart").get("appVersion").asString());
+    assertEquals(version, manifest("kustomization").at("/images/0/newTag").asString());
   }
 
   /** The root file system is read-only, and a second watch would be refused. */
@@ -50,7 +50,7 @@ class DeploymentTest {
     assertEquals("watch", parsed().name());
     assertEquals(mountPath(watch.at(CONTAINER), "state"), Path.of(value("--state")).getParent());
     assertEquals(1, watch.at("/spec/replicas").asInt());
-    assertEquals("Recreate", watch.at("/spec/strategy/type").asText());
+    assertEquals("Recreate", watch.at("/spec/strategy/type").asString());
   }
 
   @Test
@@ -59,11 +59,11 @@ class DeploymentTest {
     JsonNode port = watch.at(CONTAINER + "/ports/0");
     assertEquals("0.0.0.0:" + port.get("containerPort"), value("--listen"));
     assertEquals(
-        port.get("containerPort").asText(),
-        watch.at("/spec/template/metadata/annotations").get("prometheus.io/port").asText());
+        port.get("containerPort").asString(),
+        watch.at("/spec/template/metadata/annotations").get("prometheus.io/port").asString());
     for (String probe : List.of("/startupProbe", "/livenessProbe")) {
       assertEquals(port.get("name"), watch.at(CONTAINER + probe + "/httpGet/port"));
-      assertEquals("/healthz", watch.at(CONTAINER + probe + "/httpGet/path").asText());
+      assertEquals("/healthz", watch.at(CONTAINER + probe + "/httpGet/path").asString());
     }
   }
 
@@ -89,8 +89,8 @@ class DeploymentTest {
 
   private static Path mountPath(JsonNode container, String volume) {
     for (JsonNode mount : container.get("volumeMounts")) {
-      if (mount.get("name").asText().equals(volume)) {
-        return Path.of(mount.get("mountPath").asText());
+      if (mount.get("name").asString().equals(volume)) {
+        return Path.of(mount.get("mountPath").asString());
       }
     }
     throw new AssertionError("the volume " + volume + " is not mounted");
@@ -98,7 +98,7 @@ class DeploymentTest {
 
   private static List<String> texts(JsonNode array) {
     List<String> texts = new ArrayList<>();
-    array.forEach(element -> texts.add(element.asText()));
+    array.forEach(element -> texts.add(element.asString()));
     return texts;
   }
 

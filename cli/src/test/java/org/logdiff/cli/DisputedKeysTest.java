@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The disputed keys, against what real consumers got from each replica. */
 class DisputedKeysTest {
@@ -51,8 +51,9 @@ class DisputedKeysTest {
     for (String line : run(alone).out().lines().toList()) {
       JsonNode key = new ObjectMapper().readTree(line);
       List<String> values = new ArrayList<>();
-      key.get("replicas").forEach(replica -> values.add(replica.at("/value/text").textValue()));
-      listed.put(key.at("/key/text").textValue(), values);
+      key.get("replicas")
+          .forEach(replica -> values.add(replica.at("/value/text").stringValue(null)));
+      listed.put(key.at("/key/text").stringValue(null), values);
     }
     assertFalse(consumed.isEmpty());
     assertEquals(consumed, listed);
@@ -63,7 +64,7 @@ class DisputedKeysTest {
     JsonNode key =
         new ObjectMapper().readTree(run(Samples.named("lost-tombstone").brokers()).out());
     assertEquals("{\"offset\":null,\"proven\":true}", key.get("proposal").toString());
-    assertEquals("anna@example.org", key.at("/replicas/1/value/text").textValue());
+    assertEquals("anna@example.org", key.at("/replicas/1/value/text").stringValue(null));
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.cli.LargeLossTest.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.logdiff.cli.output.key.Salt;
 import org.logdiff.cli.output.redact.Redaction;
 import org.logdiff.format.Bytes;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
 
 /** The fingerprints that 0.9.0 made from keys still mute their findings, and are not repeated. */
 @Tag(Effort.SLOW)
@@ -74,7 +74,7 @@ class EarlierFingerprintsTest {
       WatchedCluster.Run muted = watched.compare(onePartition, known);
       assertEquals(0, muted.status(), muted.out());
       assertFalse(
-          muted.json().path("partitions").findValuesAsText("partition").contains("orders-0"));
+          muted.json().path("partitions").findValuesAsString("partition").contains("orders-0"));
     }
   }
 
@@ -85,10 +85,10 @@ class EarlierFingerprintsTest {
       fingerprints.add(
           Fingerprint.of(
               FindingKind.LOST_TOMBSTONE,
-              partition.path("partition").asText(),
-              partition.path("topicId").textValue(),
+              partition.path("partition").asString(),
+              partition.path("topicId").stringValue(null),
               "node 2",
-              KeyHash.of(Bytes.ofUtf8(finding.at("/key/text").asText())),
+              KeyHash.of(Bytes.ofUtf8(finding.at("/key/text").asString())),
               finding.at("/exhibits/0/offset").asLong()));
     }
     return fingerprints;

@@ -62,7 +62,7 @@ class EarlyNoticesTest {
     Path known =
         Files.write(
             folder.resolve("known"),
-            JsonRun.of(cluster, "-p", "foo-0").findValuesAsText("fingerprint"));
+            JsonRun.of(cluster, "-p", "foo-0").findValuesAsString("fingerprint"));
     assertEquals(NOTICE.replace("foo-0", "foo-1"), errorsOf(10, cluster, "--known", known));
   }
 

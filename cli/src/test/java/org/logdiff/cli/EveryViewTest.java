@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,6 +39,8 @@ import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Takes every captured sample through every view. The record of each transaction must agree with
@@ -102,7 +102,7 @@ class EveryViewTest {
           if (truth.isPresent()) {
             claims++;
             assertEquals(
-                truth.get().get("outcome").asText(),
+                truth.get().get("outcome").asString(),
                 claim.group("outcome").toUpperCase(Locale.ROOT),
                 view.getKey() + ": " + claim.group());
           }
@@ -121,7 +121,7 @@ class EveryViewTest {
       if (takes(command, "KEY")) {
         affected.stream()
             .flatMap(each -> produced(partition, each))
-            .map(record -> record.get("key").asText())
+            .map(record -> record.get("key").asString())
             .forEach(
                 key -> views.put(command.name() + " " + key, partition.run(command.name(), key)));
       } else {
@@ -175,7 +175,7 @@ class EveryViewTest {
         partition
             .truthOf("findings")
             .anyMatch(
-                each -> each.get("kind").asText().matches("lost-.*-marker|marker-(lost|gone).*")),
+                each -> each.get("kind").asString().matches("lost-.*-marker|marker-(lost|gone).*")),
         !all.isEmpty());
     for (AffectedTransaction transaction : all) {
       assertIsTrue(partition, transaction);
@@ -206,7 +206,7 @@ class EveryViewTest {
         candidates.stream()
             .anyMatch(truth ->
                 (!transaction.marker().isKnownMarker()
-                        || transaction.marker().name().equals(truth.get("outcome").asText()))
+                        || transaction.marker().name().equals(truth.get("outcome").asString()))
                     && transaction.markerOffsets().stream()
                         .allMatch(at -> at.contains(truth.get("markerOffset").asLong()))),
         candidates::toString);
@@ -248,7 +248,7 @@ class EveryViewTest {
           markers
               .map(marker ->
                   Stream.of("/type", "/certainty/replica", "/certainty/type", "/certainty/offset")
-                      .map(field -> marker.at(field).asText())
+                      .map(field -> marker.at(field).asString())
                       .collect(Collectors.joining(" ")))
               .toList();
       assertTrue(stated.contains(expected), expected + " in " + stated);
@@ -274,7 +274,7 @@ class EveryViewTest {
         partition.run("txns", "--quiet").contains("probably"));
     String keys = partition.run("compare", "--keys=-");
     for (JsonNode record : produced(partition, transaction).toList()) {
-      String answer = partition.run("key", record.get("key").asText());
+      String answer = partition.run("key", record.get("key").asString());
       if (answer.contains("\n  " + record.get("offset") + "  ")) {
         assertHas(answer, " of " + partition.name() + outcome);
         if (transaction.isLostOnAllReplicas()) {
@@ -282,7 +282,7 @@ class EveryViewTest {
         }
       }
       if (transaction.isLostOnAllReplicas()) {
-        assertHas(keys, "\t" + record.get("key").asText() + "\n");
+        assertHas(keys, "\t" + record.get("key").asString() + "\n");
       }
     }
     if (transaction.isLostOnAllReplicas()) {
@@ -316,7 +316,7 @@ class EveryViewTest {
         .filter(each -> each.get("offset").asLong() >= reached)
         .limit(10)
         .forEach(record -> {
-          String answer = partition.run("key", record.get("key").asText());
+          String answer = partition.run("key", record.get("key").asString());
           assertFalse(
               answer.startsWith(
                   "Consumers get the value at offset "
@@ -370,14 +370,14 @@ class EveryViewTest {
 
     for (TrueLoss truth : TrueLoss.allIn(partition)) {
       JsonNode facts = truth.among(all.stream());
-      assertEquals(truth.keys(), facts.at("/exampleKeys").findValuesAsText("text"));
+      assertEquals(truth.keys(), facts.at("/exampleKeys").findValuesAsString("text"));
       assertTrue(
           truth.fits(facts.get(truth.transaction().isPresent() ? "decided" : "written")),
           facts::toString);
-      assertEquals("proven", facts.get("certainty").asText());
-      assertEquals(leader == 2 ? "yes" : "no", facts.at("/consumers/affectedNow").asText());
+      assertEquals("proven", facts.get("certainty").asString());
+      assertEquals(leader == 2 ? "yes" : "no", facts.at("/consumers/affectedNow").asString());
       String fingerprint =
-          losses.findParents("facts").get(all.indexOf(facts)).get("fingerprint").asText();
+          losses.findParents("facts").get(all.indexOf(facts)).get("fingerprint").asString();
       String firstPage = firstPage(partition, "set keys; finding " + fingerprint);
       for (String view : List.of(screen, firstPage, page, Files.readString(summary), chat)) {
         wordsOf(truth, facts).forEach(words -> assertHas(view, words));
@@ -390,7 +390,7 @@ class EveryViewTest {
               view,
               leader == 2
                   ? "Broker 2 has been the leader since "
-                      + Times.readableIn(facts.at("/consumers/leaderSince").asText())
+                      + Times.readableIn(facts.at("/consumers/leaderSince").asString())
                   : "Not happening now");
           assertHas(view, "How sure");
           assertTrue(
@@ -464,8 +464,8 @@ class EveryViewTest {
       JsonNode loss =
           losses
               .valueStream()
-              .filter(
-                  each -> each.get("fingerprint").asText().equals(fingerprint) && each.has("facts"))
+              .filter(each ->
+                  each.get("fingerprint").asString().equals(fingerprint) && each.has("facts"))
               .findAny()
               .orElse(null);
       if (loss == null) {
@@ -473,22 +473,22 @@ class EveryViewTest {
       }
       String sure = fact(inShell, "How sure");
       assertHas(article.getValue(), "How sure|" + sure + "|");
-      boolean isProven = loss.at("/facts/certainty").asText().equals("proven");
-      certainties.add(loss.at("/facts/certainty").asText());
+      boolean isProven = loss.at("/facts/certainty").asString().equals("proven");
+      certainties.add(loss.at("/facts/certainty").asString());
       assertEquals(
           isProven,
           sure.matches(
               "certain.*|the loss is proven.*|the answer assumes.*|the files show which broker is wrong.*"),
           inShell);
       assertEquals(isProven, !inShell.lines().toList().get(1).contains("probably"), inShell);
-      if (losses.findValuesAsText("partition").stream()
-              .filter(loss.get("partition").asText()::equals)
+      if (losses.findValuesAsString("partition").stream()
+              .filter(loss.get("partition").asString()::equals)
               .count()
           == 1) {
         String line =
             table
                 .lines()
-                .filter(each -> each.startsWith("  " + loss.get("partition").asText() + " "))
+                .filter(each -> each.startsWith("  " + loss.get("partition").asString() + " "))
                 .findAny()
                 .orElseThrow();
         assertEquals(isProven, !line.matches(".*  1 \\w+\\?.*"), line);
@@ -497,16 +497,16 @@ class EveryViewTest {
       String written = fact(inShell, "Written");
       assertHas(article.getValue(), "Written|" + written + "|");
       assertHas(
-          written, Times.readableIn(loss.at("/facts/written/from").asText()).replace(" UTC", ""));
+          written, Times.readableIn(loss.at("/facts/written/from").asString()).replace(" UTC", ""));
       assertTrue(
           written.endsWith(
-              Times.readableIn(loss.at("/facts/written/until").asText()).substring(11)),
+              Times.readableIn(loss.at("/facts/written/until").asString()).substring(11)),
           written);
-      assertFalse(loss.at("/facts/consumers/effect").asText().contains("--"), loss::toString);
+      assertFalse(loss.at("/facts/consumers/effect").asString().contains("--"), loss::toString);
     }
     assertEquals(Set.of("proven", "probable"), certainties);
     assertEquals(
-        losses.at("/0/fingerprint").asText(),
+        losses.at("/0/fingerprint").asString(),
         shown.get(1).replaceFirst("(?s).*Fingerprint: (\\w+).*", "$1"));
     OldCluster.assertSays(
         cluster.screen("--plan"),
@@ -628,7 +628,7 @@ class EveryViewTest {
                 partition
                     .json("compare", "--incident=-")
                     .at("/losses/0/facts/consumers/firstLeaderAt")
-                    .asText());
+                    .asString());
     for (String form : List.of("--quiet", "--report=-", "--markdown=-")) {
       assertHas(partition.run("compare", form).replaceAll("<[^>]*>", ""), led);
     }
@@ -680,12 +680,12 @@ class EveryViewTest {
         truth
             .transaction()
             .map(each ->
-                each.get("outcome").asText()
+                each.get("outcome").asString()
                     + " marker of transaction "
                     + each.get("transactionalId"))
             .orElse("tombstone"));
     if (!isExact && truth.transaction().isPresent()) {
-      words.add("ed at " + Times.readableIn(facts.at("/decided/from").asText()) + ")");
+      words.add("ed at " + Times.readableIn(facts.at("/decided/from").asString()) + ")");
     }
     return words;
   }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.verify.PublishedSchema;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What evidence holds, and what is kept out of it. */
 @Tag(Effort.SLOW)
@@ -33,11 +33,11 @@ class EvidenceOptionsTest {
 
   @Test
   void aKnownFindingIsCountedAndDoesNotSetTheStatus() throws IOException {
-    String fingerprint = document(run(1, "lost-tombstone")).at(FINDING + "/fingerprint").asText();
+    String fingerprint = document(run(1, "lost-tombstone")).at(FINDING + "/fingerprint").asString();
     Path known = folder.resolve("known");
     Files.writeString(known, "# dealt with on Monday\n\n" + fingerprint + " # OPS-17\n");
     JsonNode after = document(run(0, "lost-tombstone", "--known", known.toString()));
-    assertEquals("consistent", after.at("/verdict").asText());
+    assertEquals("consistent", after.at("/verdict").asString());
     assertEquals(0, after.at("/partitions/0/findings").size());
     assertEquals(1, after.at("/partitions/0/findingsKnown").asInt());
     assertEquals(1, after.at("/topics/0/findingsKnown").asInt());
@@ -49,7 +49,7 @@ class EvidenceOptionsTest {
   /** As a shell gives with {@code --known <(...)}. */
   @Test
   void whatIsKnownMayComeThroughAPipe() throws Exception {
-    String fingerprint = document(run(1, "lost-tombstone")).at(FINDING + "/fingerprint").asText();
+    String fingerprint = document(run(1, "lost-tombstone")).at(FINDING + "/fingerprint").asString();
     Path pipe = folder.resolve("pipe");
     assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
     Process writer =
@@ -82,8 +82,8 @@ class EvidenceOptionsTest {
     TestConsole before = new TestConsole();
     assertEquals(1, Program.run(before.console, arguments.toArray(String[]::new)));
     JsonNode document = MAPPER.readTree(before.out());
-    assertEquals("undetermined", document.at("/verdict").asText());
-    assertEquals("damaged-batch", document.at(FINDING + "/id").asText());
+    assertEquals("undetermined", document.at("/verdict").asString());
+    assertEquals("damaged-batch", document.at(FINDING + "/id").asString());
   }
 
   @ParameterizedTest
@@ -112,43 +112,44 @@ class EvidenceOptionsTest {
     JsonNode closed = document(redacted);
     assertTrue(closed.at("/isRedacted").asBoolean());
     List<String> hashes = new ArrayList<>();
-    open.findValuesAsText("sha256").forEach(hashes::add);
-    open.findValuesAsText("hash").forEach(hashes::add);
-    open.findValuesAsText("fingerprint").forEach(hashes::add);
-    open.findValuesAsText("crc").forEach(crc -> hashes.add("\"crc\" : " + crc));
+    open.findValuesAsString("sha256").forEach(hashes::add);
+    open.findValuesAsString("hash").forEach(hashes::add);
+    open.findValuesAsString("fingerprint").forEach(hashes::add);
+    open.findValuesAsString("crc").forEach(crc -> hashes.add("\"crc\" : " + crc));
     assertTrue(hashes.size() > 40, "only " + hashes.size());
     for (String hash : hashes) {
-      if (!hash.equals("null")) {
+      if (!hash.isEmpty()) {
         assertTrue(plain.contains(hash));
         assertFalse(redacted.contains(hash), hash);
       }
     }
-    assertTrue(closed.at(FINDING + "/key/hash").asText().startsWith("hmac-sha256:"));
+    assertTrue(closed.at(FINDING + "/key/hash").asString().startsWith("hmac-sha256:"));
     assertEquals(open.at(FINDING + "/key/size"), closed.at(FINDING + "/key/size"));
     assertEquals(open.at(FINDING + "/candidateOffsets"), closed.at(FINDING + "/candidateOffsets"));
   }
 
   @Test
   void anotherSaltMakesOtherHashes() throws IOException {
-    String one = document(run(1, "lost-tombstone", "--redact", salt())).at(HASH).asText();
+    String one = document(run(1, "lost-tombstone", "--redact", salt())).at(HASH).asString();
     Path other = Files.writeString(folder.resolve("other"), "another secret of ours");
-    String two = document(run(1, "lost-tombstone", "--redact", other.toString())).at(HASH).asText();
+    String two =
+        document(run(1, "lost-tombstone", "--redact", other.toString())).at(HASH).asString();
     assertNotEquals(one, two);
-    assertEquals(one, document(run(1, "lost-tombstone", "--redact", salt())).at(HASH).asText());
+    assertEquals(one, document(run(1, "lost-tombstone", "--redact", salt())).at(HASH).asString());
   }
 
   @Test
   void aHashIsRevealedToWhoHasTheFilesAndTheSalt() throws IOException {
-    String plain = document(run(1, "lost-tombstone", "-k")).at(HASH).asText();
+    String plain = document(run(1, "lost-tombstone", "-k")).at(HASH).asString();
     assertEquals(
         KEY,
-        document(run(1, "lost-tombstone", "--reveal", plain)).at(FINDING + "/key/text").asText());
+        document(run(1, "lost-tombstone", "--reveal", plain)).at(FINDING + "/key/text").asString());
     String digits = plain.substring(plain.indexOf(':') + 1);
     for (String copied : List.of(plain.substring(0, 23) + "...", digits, digits.substring(0, 8))) {
       assertTrue(compare("lost-tombstone", "--reveal", copied).out().contains(KEY), copied);
     }
     assertFalse(compare("lost-tombstone", "--reveal", digits.substring(0, 7)).out().contains(KEY));
-    String salted = document(run(1, "lost-tombstone", "--redact", salt())).at(HASH).asText();
+    String salted = document(run(1, "lost-tombstone", "--redact", salt())).at(HASH).asString();
     assertTrue(
         document(run(1, "lost-tombstone", "--reveal", salted))
             .at(FINDING + "/key/text")
@@ -159,7 +160,7 @@ class EvidenceOptionsTest {
 
   @Test
   void aHashThatNothingFitsIsSaidAndChangesNothing() throws IOException {
-    String salted = document(run(1, "lost-tombstone", "--redact", salt())).at(HASH).asText();
+    String salted = document(run(1, "lost-tombstone", "--redact", salt())).at(HASH).asString();
     String said = ": no finding shown is about a key with this hash";
     String hint = "; it was made with --redact FILE, which is needed here too";
     TestConsole with = compare("lost-tombstone", "--reveal", salted);
@@ -176,7 +177,7 @@ class EvidenceOptionsTest {
     String redacted =
         run(1, "lost-tombstone", "--redact", salt(), "--redact-topics", "--topic", "f*");
     JsonNode document = document(redacted);
-    String partition = document.at("/partitions/0/partition").asText();
+    String partition = document.at("/partitions/0/partition").asString();
     assertTrue(partition.matches("topic-[0-9a-f]{8}-0"), partition);
     assertTrue(document.at("/partitions/0/topicId").isNull());
     assertFalse(redacted.matches("(?s).*\\bfoo\\b.*"), redacted);
@@ -206,7 +207,7 @@ class EvidenceOptionsTest {
     assertEquals(2, document.at("/notExamined").size());
     assertEquals(1, document.at("/failures").size());
     assertTrue(document.at("/run/user").isNull() && document.at("/run/host").isNull());
-    assertEquals("node-2", document.at(FINDING + "/replica").asText());
+    assertEquals("node-2", document.at(FINDING + "/replica").asString());
     for (String secret :
         List.of("acme", "bank", "pay", "host-", "salar", "merg", "layoff", folder.toString())) {
       assertFalse(test.out().contains(secret), secret + " in " + test.out());

@@ -82,7 +82,7 @@ class FeasiblePlanTest {
         .at("/plan/steps")
         .valueStream()
         .flatMap(step -> step.path("actions").valueStream())
-        .map(action -> action.path("type").asText())
+        .map(action -> action.path("type").asString())
         .toList();
   }
 
@@ -130,7 +130,7 @@ class FeasiblePlanTest {
     List<String> commands =
         JsonRun.of(broker(1), broker(2)).at("/plan/steps").findValues("commands").stream()
             .flatMap(each -> each.valueStream())
-            .map(each -> each.asText())
+            .map(each -> each.asString())
             .filter(each -> each.startsWith("logdiff salvage"))
             .toList();
     assertEquals(

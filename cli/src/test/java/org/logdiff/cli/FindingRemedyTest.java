@@ -3,8 +3,6 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A finding's remedy in the JSON is that of the plan in which the finding was first planned. */
 class FindingRemedyTest {
@@ -45,7 +45,7 @@ class FindingRemedyTest {
       findings.forEach(each -> {
         if (each.has("remedy")) {
           assertFalse(each.get("remedy").isEmpty(), each::toString);
-          remedies.put(each.get("fingerprint").asText(), each.get("remedy"));
+          remedies.put(each.get("fingerprint").asString(), each.get("remedy"));
         }
       });
     }

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.cli.SlimRuns.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +26,8 @@ import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
 import org.logdiff.samples.generate.GenerateFleet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A row for each partition, the same however the work is cut. */
 @Tag(Effort.SLOW)
@@ -53,11 +53,11 @@ class FleetCommandTest {
         planted,
         rows.stream()
             .flatMap(row ->
-                row.findValuesAsText("id").stream()
+                row.findValuesAsString("id").stream()
                     .map(id ->
-                        row.get("cluster").asText()
+                        row.get("cluster").asString()
                             + " "
-                            + row.get("partition").asText()
+                            + row.get("partition").asString()
                             + " "
                             + id))
             .distinct()
@@ -120,8 +120,8 @@ class FleetCommandTest {
     assertEquals(
         List.of("foo-0", "null"),
         rows(out).stream()
-            .filter(row -> row.get("verdict").asText().equals("failed"))
-            .map(row -> row.get("partition").asText())
+            .filter(row -> row.get("verdict").asString().equals("failed"))
+            .map(row -> row.get("partition").asString("null"))
             .toList());
     assertTrue(run("fleet", fleet, "--out", out).err().startsWith("2 groups"));
   }
@@ -151,7 +151,7 @@ class FleetCommandTest {
   private static String essence(JsonNode partition) {
     return partition.get("verdict")
         + " "
-        + partition.get("findings").findValuesAsText("fingerprint");
+        + partition.get("findings").findValuesAsString("fingerprint");
   }
 
   static List<JsonNode> rows(Path results) throws IOException {

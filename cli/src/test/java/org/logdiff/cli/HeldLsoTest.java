@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /** Only the oldest open transaction holds the last stable offset, and only on its own replicas. */
 class HeldLsoTest {
@@ -67,7 +67,7 @@ class HeldLsoTest {
       if (finding.hasNonNull("producerId")) {
         seen.put(
             finding.get("producerId").asLong(),
-            effect.path("kind").asText() + " " + effect.path("offset"));
+            effect.path("kind").asString() + " " + effect.path("offset"));
       }
     }
     assertEquals(Map.of(1L, "stuck 1", 2L, "data-served 1", 3L, "stuck 1"), seen);

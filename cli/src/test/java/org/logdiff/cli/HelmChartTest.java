@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.samples.Effort;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Helm renders the chart in the folder {@code deploy}. */
 class HelmChartTest {
@@ -80,13 +80,13 @@ class HelmChartTest {
             "budget=200Gi,externalUrl=https://example.com/a,known={2df81bbd3c2c4a8ba42d37fe},extraArgs={--topic=a*}");
     JsonNode container = all.get(DEPLOYMENT).at(POD + "/containers/0");
     String[] words =
-        container.get("args").valueStream().map(JsonNode::asText).toArray(String[]::new);
+        container.get("args").valueStream().map(JsonNode::asString).toArray(String[]::new);
     var given = CommandTree.of(new TestConsole().console, words).parseArgs(words).subcommand();
     assertEquals("orders", given.matchedOptionValue("--run-name", ""));
     for (String option : List.of("--known", "--command-config")) {
       Path file = Path.of(given.matchedOption(option).originalStringValues().get(0));
       JsonNode volume = volumeAt(all, file.getParent().toString());
-      JsonNode files = all.get("ConfigMap " + volume.at("/configMap/name").asText()).get("data");
+      JsonNode files = all.get("ConfigMap " + volume.at("/configMap/name").asString()).get("data");
       assertTrue(files.has(file.getFileName().toString()), option);
     }
   }
@@ -105,7 +105,8 @@ class HelmChartTest {
   void theClientsSettingsNameMountedSecrets(String values, String protocol, String secrets)
       throws Exception {
     Map<String, JsonNode> all = render(values);
-    String text = all.get("ConfigMap orders-logdiff-client").at("/data/client.properties").asText();
+    String text =
+        all.get("ConfigMap orders-logdiff-client").at("/data/client.properties").asString();
     Properties settings = new Properties();
     settings.load(new StringReader(text));
     assertEquals(protocol, settings.get("security.protocol"));
@@ -114,7 +115,7 @@ class HelmChartTest {
         PATH_OF_SETTING
             .matcher(text)
             .results()
-            .map(path -> volumeAt(all, path.group()).at("/secret/secretName").asText())
+            .map(path -> volumeAt(all, path.group()).at("/secret/secretName").asString())
             .distinct()
             .sorted()
             .toList());
@@ -151,12 +152,12 @@ class HelmChartTest {
             "StatefulSet "
                 + with(watch.at("/containers/0/env"), "name", "LOGDIFF_REPAIR_STATEFULSET")
                     .get("value")
-                    .asText());
-    assertEquals("0", repair.at("/spec/replicas").asText());
-    assertEquals(List.of("ca", "writer"), repair.findValuesAsText("secretName"));
-    assertEquals(List.of("ca", "reader"), watch.findValuesAsText("secretName"));
-    assertEquals("plugins", watch.at("/initContainers/0/name").asText());
-    assertEquals("plugins", repair.at(POD + "/initContainers/1/name").asText());
+                    .asString());
+    assertEquals("0", repair.at("/spec/replicas").asString());
+    assertEquals(List.of("ca", "writer"), repair.findValuesAsString("secretName"));
+    assertEquals(List.of("ca", "reader"), watch.findValuesAsString("secretName"));
+    assertEquals("plugins", watch.at("/initContainers/0/name").asString());
+    assertEquals("plugins", repair.at(POD + "/initContainers/1/name").asString());
   }
 
   @Test
@@ -165,7 +166,7 @@ class HelmChartTest {
         render(
                 "prometheusRule.testAlert=true,prometheusRule.labels.release=monitoring,prometheusRule.alertLabels.team=kafka")
             .get("PrometheusRule orders-logdiff-test");
-    assertEquals("monitoring", rule.at("/metadata/labels/release").asText());
+    assertEquals("monitoring", rule.at("/metadata/labels/release").asString());
     assertEquals(
         tree("{severity: critical, team: kafka}"), rule.at("/spec/groups/0/rules/0/labels"));
   }
@@ -184,7 +185,7 @@ class HelmChartTest {
         all.get("PrometheusRule orders-logdiff").get("spec"));
     assertEquals(
         Files.readString(Path.of("deploy/dashboard.json")).strip(),
-        all.get("ConfigMap orders-logdiff-dashboard").at("/data/logdiff.json").asText().strip());
+        all.get("ConfigMap orders-logdiff-dashboard").at("/data/logdiff.json").asString().strip());
   }
 
   @Test
@@ -195,35 +196,35 @@ class HelmChartTest {
         folder.toString(),
         "example.com/logdiff",
         "https://example.com/docs/");
-    String version = tree(Files.readString(Path.of("deploy/Chart.yaml"))).get("version").asText();
+    String version = tree(Files.readString(Path.of("deploy/Chart.yaml"))).get("version").asString();
     Map<String, JsonNode> all =
         render(
             folder.resolve("logdiff-" + version + ".tgz").toString(),
             "kafka.bootstrapServer=kafka:9092,prometheusRule.enabled=true,prometheusRule.alertLabels.team=kafka");
     assertEquals(
         "example.com/logdiff:" + version,
-        all.get(DEPLOYMENT).at(POD + "/containers/0/image").asText());
+        all.get(DEPLOYMENT).at(POD + "/containers/0/image").asString());
     JsonNode rules = all.get("PrometheusRule orders-logdiff");
-    List<String> runbooks = rules.findValuesAsText("runbook_url");
+    List<String> runbooks = rules.findValuesAsString("runbook_url");
     assertTrue(
         runbooks.stream().allMatch(url -> url.startsWith("https://example.com/docs/reference/")));
     assertEquals(
         runbooks,
-        tree(Files.readString(folder.resolve("alerts.yaml"))).findValuesAsText("runbook_url"));
-    assertEquals(Set.of("kafka"), Set.copyOf(rules.findValuesAsText("team")));
+        tree(Files.readString(folder.resolve("alerts.yaml"))).findValuesAsString("runbook_url"));
+    assertEquals(Set.of("kafka"), Set.copyOf(rules.findValuesAsString("team")));
     assertEquals(runbooks.size(), rules.findValues("team").size());
   }
 
   private static JsonNode volumeAt(Map<String, JsonNode> all, String path) {
     JsonNode pod = all.get(DEPLOYMENT).at(POD);
     JsonNode mount = with(pod.at("/containers/0/volumeMounts"), "mountPath", path);
-    return with(pod.get("volumes"), "name", mount.get("name").asText());
+    return with(pod.get("volumes"), "name", mount.get("name").asString());
   }
 
   private static JsonNode with(JsonNode array, String field, String value) {
     return array
         .valueStream()
-        .filter(each -> each.get(field).asText().equals(value))
+        .filter(each -> each.get(field).asString().equals(value))
         .findAny()
         .orElseThrow(() -> new AssertionError(value + " is not in " + array));
   }
@@ -239,7 +240,8 @@ class HelmChartTest {
         new Yaml().loadAll(run(0, "helm", "template", "orders", chart, "--set=" + values))) {
       JsonNode resource = new ObjectMapper().valueToTree(document);
       all.put(
-          resource.path("kind").asText() + " " + resource.at("/metadata/name").asText(), resource);
+          resource.path("kind").asString() + " " + resource.at("/metadata/name").asString(),
+          resource);
     }
     return all;
   }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.output.key.KeyDigest;
 import org.logdiff.format.Bytes;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /** Real brokers gave group billing its deleted offset again, and group shipping none. */
 class ImpactsInReportsTest {
@@ -59,7 +59,7 @@ class ImpactsInReportsTest {
     JsonNode redacted =
         impacts(SlimRuns.collect(BROKERS, folder, "-p", PARTITION.get(1), "--redact", secret()));
     assertEquals(original.size(), redacted.size());
-    assertEquals("offset-pending", redacted.at("/0/kind").asText());
+    assertEquals("offset-pending", redacted.at("/0/kind").asString());
   }
 
   /** With broker 2 as the leader, a reader got a deleted key and stopped at a transaction. */
@@ -72,8 +72,8 @@ class ImpactsInReportsTest {
                 "carts-items-changelog-0")
             .at("/partitions/0/impacts");
     assertEquals(1, impacts.size());
-    assertEquals("kafka2", impacts.at("/0/replica").asText());
-    String statement = impacts.at("/0/statement").asText();
+    assertEquals("kafka2", impacts.at("/0/replica").asString());
+    String statement = impacts.at("/0/statement").asString();
     assertTrue(statement.contains("brings deleted keys back and never finishes"), statement);
   }
 

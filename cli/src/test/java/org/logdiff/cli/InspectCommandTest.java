@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -32,6 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.verify.PublishedSchema;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The command as a user meets it. */
 class InspectCommandTest {
@@ -166,7 +166,7 @@ class InspectCommandTest {
         ofType(run(partition.toString(), "--long", "--json", "-").out(), "record");
     List<String> troubles =
         records.stream()
-            .map(item -> item.get("value").path("message").path("trouble").asText("-"))
+            .map(item -> item.get("value").path("message").path("trouble").asString("-"))
             .toList();
     assertEquals("a kind that Kafka 4.4 does not know", troubles.get(0));
     assertTrue(troubles.get(1).startsWith("a version that Kafka 4.4 does not know"));
@@ -216,11 +216,11 @@ class InspectCommandTest {
         ofType(run(log.toString(), "--json", "-", "--hex", "-k", "--show-values").out(), "damaged")
             .get(0);
     StringBuilder hex = new StringBuilder();
-    damaged.get("fields").forEach(field -> hex.append(field.get("hex").asText()));
+    damaged.get("fields").forEach(field -> hex.append(field.get("hex").asString()));
     int position = damaged.get("position").asInt();
     byte[] expected = Arrays.copyOfRange(bytes, position, position + damaged.get("size").asInt());
     assertEquals(HexFormat.of().formatHex(expected), hex.toString());
-    assertEquals("crc", damaged.get("fields").get(4).get("field").asText());
+    assertEquals("crc", damaged.get("fields").get(4).get("field").asString());
 
     String text = run(log.toString(), "--hex").out();
     String ofDamage = text.substring(text.indexOf("! damaged"));
@@ -235,12 +235,12 @@ class InspectCommandTest {
     String log = "samples/captured/healthy-transactions-tv2/kafka1/foo-0";
     List<JsonNode> all = ofType(run(log, "--json", "-", "--batches").out(), "batch");
     JsonNode one = all.stream().filter(b -> b.get("producerEpoch").asInt() > 0).findFirst().get();
-    String producer = one.get("producerId").asText();
-    String epoch = one.get("producerEpoch").asText();
+    String producer = one.get("producerId").asString();
+    String epoch = one.get("producerEpoch").asString();
     long expected =
         all.stream()
-            .filter(b -> b.get("producerId").asText().equals(producer))
-            .filter(b -> b.get("producerEpoch").asText().equals(epoch))
+            .filter(b -> b.get("producerId").asString().equals(producer))
+            .filter(b -> b.get("producerEpoch").asString().equals(epoch))
             .count();
     assertTrue(expected < all.size());
     assertEquals(expected, batches(log, "--producer", producer, "--epoch", epoch));
@@ -406,8 +406,8 @@ class InspectCommandTest {
     Set<String> names = new TreeSet<>();
     for (String line : test.out().lines().toList()) {
       JsonNode item = new ObjectMapper().readTree(line);
-      names.add(item.get("type").asText());
-      item.fieldNames().forEachRemaining(names::add);
+      names.add(item.get("type").asString());
+      item.propertyNames().forEach(names::add);
     }
     for (String name : names) {
       assertTrue(page.contains("`" + name + "`"), name);
@@ -435,7 +435,7 @@ class InspectCommandTest {
     List<JsonNode> items = new ArrayList<>();
     for (String line : jsonLines.lines().toList()) {
       JsonNode item = new ObjectMapper().readTree(line);
-      if (item.get("type").asText().equals(type)) {
+      if (item.get("type").asString().equals(type)) {
         items.add(item);
       }
     }
@@ -444,8 +444,8 @@ class InspectCommandTest {
 
   private static byte[] bytes(JsonNode shown) {
     return shown.has("text")
-        ? shown.get("text").asText().getBytes(StandardCharsets.UTF_8)
-        : Base64.getDecoder().decode(shown.get("base64").asText());
+        ? shown.get("text").asString().getBytes(StandardCharsets.UTF_8)
+        : Base64.getDecoder().decode(shown.get("base64").asString());
   }
 
   private static byte[] text(String text) {

@@ -2,11 +2,11 @@ package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the program for its JSON. */
 final class JsonRun {
@@ -35,7 +35,7 @@ final class JsonRun {
       node.forEach(each -> requireStoredNames(field, each));
     } else {
       assertFalse(
-          node.asText().matches("broker \\d+") && !USERS_TEXT.contains(field),
+          node.asString().matches("broker \\d+") && !USERS_TEXT.contains(field),
           () -> "mark the JSON field '" + field + "' with @BrokerName: it has " + node);
     }
   }

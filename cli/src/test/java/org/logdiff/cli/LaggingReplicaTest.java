@@ -34,7 +34,7 @@ class LaggingReplicaTest {
             .path("partitions")
             .valueStream()
             .flatMap(each -> each.path("findings").valueStream())
-            .map(each -> each.path("id").asText())
+            .map(each -> each.path("id").asString())
             .toList());
   }
 }

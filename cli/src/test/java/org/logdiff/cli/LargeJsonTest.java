@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -28,6 +27,7 @@ import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The findings of each lost key are made after the verdict, and are the same as if made at once.

@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -31,6 +28,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Only a few keys of a loss are diagnosed one by one, but every output covers all of them. */
 class LargeLossTest {
@@ -73,7 +73,7 @@ class LargeLossTest {
     JsonNode limited = incident(1, "--max-keys", 1, "--threads", 1);
     assertEquals("[\"kafka2\",\"kafka3\"]", limited.at("/losses/0/wrong").toString());
     assertEquals(
-        Set.of("1", "" + LOST), Set.copyOf(limited.get("losses").findValuesAsText("keys")));
+        Set.of("1", "" + LOST), Set.copyOf(limited.get("losses").findValuesAsString("keys")));
     JsonNode whole = incident(1, "--threads", 4);
     assertEquals(whole.get("losses"), limited.get("losses"));
     assertEquals(whole.get("plan"), limited.get("plan"));
@@ -116,20 +116,20 @@ class LargeLossTest {
   @Tag(Effort.SLOW)
   void oneKeyThatIsNotKnownIsReported() throws IOException {
     List<String> fingerprints =
-        JsonRun.of(cluster).at("/partitions/0/findings").findValuesAsText("fingerprint");
+        JsonRun.of(cluster).at("/partitions/0/findings").findValuesAsString("fingerprint");
     assertEquals(LOST, fingerprints.size());
     Path known = Files.write(results.resolve("known"), fingerprints);
     run(0, cluster, "--known", known);
 
     String unknown = fingerprints.remove(LOST / 2);
     JsonNode incident = incident(1, "--known", Files.write(known, fingerprints));
-    assertEquals(List.of(unknown), incident.get("losses").findValuesAsText("fingerprint"));
+    assertEquals(List.of(unknown), incident.get("losses").findValuesAsString("fingerprint"));
     assertEquals(LOST - 1, incident.at("/partitions/0/findingsKnown").asInt());
     assertEquals(
         List.of(unknown),
         JsonRun.of(cluster, "--finding", unknown)
             .at("/partitions/0/findings")
-            .findValuesAsText("fingerprint"));
+            .findValuesAsString("fingerprint"));
   }
 
   @Test
@@ -157,7 +157,7 @@ class LargeLossTest {
     }
     assertEquals(
         sum.mod(BigInteger.TWO.pow(128)),
-        new BigInteger(incident(1, "-k").at("/losses/0/keysDigest").asText(), 16));
+        new BigInteger(incident(1, "-k").at("/losses/0/keysDigest").asString(), 16));
   }
 
   @Test

@@ -3,8 +3,6 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.logdiff.cli.SlimRuns.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * With less evidence the answer may get vaguer. It never blames a replica that the whole evidence
@@ -91,7 +91,7 @@ class LessEvidenceLawTest {
     String partition = partitions.get(random.nextInt(partitions.size()));
     Answer whole = answer(sample.brokers(), List.of("-p", partition));
     List<String> nodes =
-        new ArrayList<>(whole.partitions.at("/0/replicas").findValuesAsText("nodeId"));
+        new ArrayList<>(whole.partitions.at("/0/replicas").findValuesAsString("nodeId"));
     Collections.shuffle(nodes, random);
     List<String> isr = nodes.subList(0, 1 + random.nextInt(nodes.size()));
     String description =
@@ -130,10 +130,10 @@ class LessEvidenceLawTest {
     Path started = sample.brokers().get(random.nextInt(sample.brokers().size()));
     Set<String> notRight = new HashSet<>();
     for (JsonNode report : answer(sample.brokers(), List.of()).partitions) {
-      Set<String> names = new HashSet<>(report.get("replicas").findValuesAsText("name"));
-      report.get("right").forEach(name -> names.remove(name.asText()));
-      if (command.equals("start") || report.get("partition").asText().equals(partition)) {
-        notRight.addAll(report.get("verdict").asText().equals("consistent") ? Set.of() : names);
+      Set<String> names = new HashSet<>(report.get("replicas").findValuesAsString("name"));
+      report.get("right").forEach(name -> names.remove(name.asString()));
+      if (command.equals("start") || report.get("partition").asString().equals(partition)) {
+        notRight.addAll(report.get("verdict").asString().equals("consistent") ? Set.of() : names);
       }
     }
     Answer whole = answerOf(command, sample.brokers(), started, partition);
@@ -191,23 +191,23 @@ class LessEvidenceLawTest {
   private static Set<String> blame(JsonNode document, Set<String> notRight, Set<String> allowed) {
     Set<String> blame = new TreeSet<>();
     for (JsonNode finding : document.findParents("severity")) {
-      String replica = finding.path("replica").asText();
+      String replica = finding.path("replica").asString();
       if (isBlame(finding)
           && !notRight.contains(replica)
-          && !allowed.contains(finding.get("id").asText())) {
-        blame.add(finding.get("id").asText() + " on " + replica);
+          && !allowed.contains(finding.get("id").asString())) {
+        blame.add(finding.get("id").asString() + " on " + replica);
       }
     }
     return blame;
   }
 
   private static boolean isBlame(JsonNode finding) {
-    String replica = finding.path("replica").asText();
-    return finding.get("severity").asText().equals("error")
+    String replica = finding.path("replica").asString();
+    return finding.get("severity").asString().equals("error")
         && finding.hasNonNull("replica")
-        && !finding.at("/readings/0/id").asText().equals("missing-segment")
-        && finding.path("readings").findValuesAsText("replica").stream()
-            .allMatch(other -> other.equals("null") || other.equals(replica));
+        && !finding.at("/readings/0/id").asString().equals("missing-segment")
+        && finding.path("readings").findValuesAsString("replica").stream()
+            .allMatch(other -> other.isEmpty() || other.equals(replica));
   }
 
   private static List<String> partitionsOfUsers(Path broker) throws IOException {
@@ -235,19 +235,20 @@ class LessEvidenceLawTest {
     Set<String> right = new HashSet<>();
     for (JsonNode other : whole.partitions) {
       if (other.get("partition").equals(report.get("partition"))) {
-        other.get("right").forEach(name -> right.add(name.asText()));
+        other.get("right").forEach(name -> right.add(name.asString()));
       }
     }
     List<String> blamed = new ArrayList<>();
     for (JsonNode wrong : report.get("wrong")) {
-      if (right.contains(wrong.asText())) {
-        blamed.add(report.get("partition").asText() + ": " + wrong.asText() + " is called wrong");
+      if (right.contains(wrong.asString())) {
+        blamed.add(
+            report.get("partition").asString() + ": " + wrong.asString() + " is called wrong");
       }
     }
     for (JsonNode finding : report.get("findings")) {
-      String replica = finding.path("replica").asText();
+      String replica = finding.path("replica").asString();
       if (right.contains(replica) && isBlame(finding)) {
-        blamed.add(finding.get("id").asText() + " on " + replica);
+        blamed.add(finding.get("id").asString() + " on " + replica);
       }
     }
     return blamed;

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The first screen names the kind, the offset and the keys of what a replica really missed. */
 class LossRowsTest {
@@ -76,11 +76,11 @@ class LossRowsTest {
     for (JsonNode loss : losses(sample)) {
       String screen =
           screens.computeIfAbsent(
-              loss.get("partition").asText(), name -> run(sample, "-p", name, "-k"));
+              loss.get("partition").asString(), name -> run(sample, "-p", name, "-k"));
       long offset = loss.get("offset").asLong();
       String kind =
           new TrueLoss(
-                  SamplePartition.of(Samples.named(sample), loss.get("partition").asText()), loss)
+                  SamplePartition.of(Samples.named(sample), loss.get("partition").asString()), loss)
               .type();
       assertTrue(
           ROW.matcher(screen)

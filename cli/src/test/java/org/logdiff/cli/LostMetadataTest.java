@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.format.batch.RecordBatchHeader;
+import tools.jackson.databind.JsonNode;
 
 /** What is told of nodes whose metadata is lost, on the states that whole nodes were started on. */
 class LostMetadataTest {
@@ -42,8 +42,8 @@ class LostMetadataTest {
     Properties truth = new Properties();
     truth.load(new StringReader(Files.readString(state.resolve("truth.properties"))));
     JsonNode started = start(state, truth.getProperty("node"), truth.getProperty("options", ""));
-    List<String> ids = started.findValuesAsText("id");
-    String answer = started.path("answer").asText();
+    List<String> ids = started.findValuesAsString("id");
+    String answer = started.path("answer").asString();
     assertEquals(truth.get("said"), answer.equals("not-safe") ? String.join(",", ids) : answer);
   }
 
@@ -51,7 +51,7 @@ class LostMetadataTest {
   void theComparisonTellsOfAFormattedControllerAndRebuildsNothing() throws IOException {
     Path state = STATES.resolve("4.4/controller-formatted");
     JsonNode compared = JsonRun.of(state.resolve("kafka1"), state.resolve("controller100"));
-    assertEquals(List.of("quorum-loses-metadata"), compared.findValuesAsText("id"));
+    assertEquals(List.of("quorum-loses-metadata"), compared.findValuesAsString("id"));
     assertFalse(compared.toString().contains("out of the log dir"));
   }
 
@@ -60,9 +60,9 @@ class LostMetadataTest {
     Path state = STATES.resolve("4.4/controller-formatted");
     JsonNode quorum =
         JsonRun.of(state.resolve("kafka1"), state.resolve("controller100")).findValue("quorum");
-    assertEquals(List.of("kafka1", "controller100"), quorum.findValuesAsText("name"));
-    assertEquals(List.of("true", "false"), quorum.findValuesAsText("latest"));
-    assertEquals(List.of("false", "true"), quorum.findValuesAsText("electable"));
+    assertEquals(List.of("kafka1", "controller100"), quorum.findValuesAsString("name"));
+    assertEquals(List.of("true", "false"), quorum.findValuesAsString("latest"));
+    assertEquals(List.of("false", "true"), quorum.findValuesAsString("electable"));
   }
 
   @Test
@@ -87,7 +87,7 @@ class LostMetadataTest {
   @CsvSource({"4.4/controller-formatted, undetermined", "3.9/sound-static, safe"})
   void aControllerAloneIsSafeOnlyIfItKnowsABroker(String state, String answer) throws IOException {
     Path controller = STATES.resolve(state).resolve("controller100");
-    assertEquals(answer, JsonRun.of("start", controller).path("answer").asText());
+    assertEquals(answer, JsonRun.of("start", controller).path("answer").asString());
   }
 
   @Test
@@ -95,14 +95,14 @@ class LostMetadataTest {
     Path state = copy("3.9/sound-static");
     Path voter = state.resolve("controller100");
     Files.move(voter.resolve(METADATA), folder.resolve("kept"));
-    assertEquals("not-safe", start(state, "kafka1").path("answer").asText());
+    assertEquals("not-safe", start(state, "kafka1").path("answer").asString());
 
     FetchManifest fetched =
         new FetchManifest(
             1, "id", 100, 0, Map.of(), Map.of(), Map.of(), List.of(), null, null, null, List.of());
     Files.write(voter.resolve(FetchManifest.FILE_NAME), fetched.toJson());
     JsonNode started = start(state, "kafka1");
-    assertEquals("safe", started.path("answer").asText());
+    assertEquals("safe", started.path("answer").asString());
     assertTrue(started.path("notExamined").toString().contains("the KRaft quorum"));
   }
 
@@ -113,7 +113,7 @@ class LostMetadataTest {
         SlimRuns.collect(List.of(state.resolve("kafka1"), state.resolve("controller100")), folder);
     assertEquals(
         List.of("quorum-loses-metadata"),
-        JsonRun.of("start", slim.get(0), "--beside", slim.get(1)).findValuesAsText("id"));
+        JsonRun.of("start", slim.get(0), "--beside", slim.get(1)).findValuesAsString("id"));
   }
 
   @Test
@@ -141,9 +141,9 @@ class LostMetadataTest {
     Path log = metadata.resolve("0".repeat(20) + ".log");
     byte[] bytes = Files.readAllBytes(log);
     Files.write(log, Arrays.copyOf(bytes, RecordBatchHeader.read(bytes, 0).sizeBytes()));
-    assertEquals(List.of("quorum-loses-metadata"), start(state, "kafka1").findValuesAsText("id"));
+    assertEquals(List.of("quorum-loses-metadata"), start(state, "kafka1").findValuesAsString("id"));
     Files.delete(state.resolve("kafka1/.kafka_cleanshutdown"));
-    assertEquals("undetermined", start(state, "kafka1").path("answer").asText());
+    assertEquals("undetermined", start(state, "kafka1").path("answer").asString());
   }
 
   @Test
@@ -151,9 +151,9 @@ class LostMetadataTest {
     Path state = copy("3.9/sound-dynamic");
     Files.move(state.resolve("kafka1/" + METADATA), folder.resolve("kept"));
     JsonNode alone = JsonRun.of("start", state.resolve("kafka1"));
-    assertEquals("undetermined", alone.path("answer").asText());
+    assertEquals("undetermined", alone.path("answer").asString());
     assertTrue(alone.toString().contains("orders-0: 20 records"));
-    assertEquals("safe", start(state, "kafka1").path("answer").asText());
+    assertEquals("safe", start(state, "kafka1").path("answer").asString());
   }
 
   @ParameterizedTest
@@ -174,8 +174,8 @@ class LostMetadataTest {
     Path file = Files.writeString(folder.resolve("server.properties"), settings.replace(';', '\n'));
     JsonNode started =
         JsonRun.of("start", STATES.resolve("4.4/metadata-removed/kafka1"), "--config", file);
-    assertEquals(answer, started.path("answer").asText());
-    assertTrue(started.findValue("summary").asText().contains("20 records of orders"));
+    assertEquals(answer, started.path("answer").asString());
+    assertTrue(started.findValue("summary").asString().contains("20 records of orders"));
   }
 
   @Test
@@ -194,15 +194,15 @@ class LostMetadataTest {
             .findAny()
             .orElseThrow(),
         logDir.resolve("orders-0"));
-    assertEquals(List.of("start-loses-records"), start(state, "kafka1").findValuesAsText("id"));
+    assertEquals(List.of("start-loses-records"), start(state, "kafka1").findValuesAsString("id"));
   }
 
   @Test
   void checkCountsWhatIsStrayOrAboutToBeDeleted() throws IOException {
     for (String name : List.of("all-stray", "deleted-topic")) {
       JsonNode checked = JsonRun.of("check", STATES.resolve("4.4/" + name + "/kafka1"));
-      assertEquals(List.of("error"), checked.findValuesAsText("severity"), name);
-      assertTrue(checked.findValue("summary").asText().contains("20 records of orders"), name);
+      assertEquals(List.of("error"), checked.findValuesAsString("severity"), name);
+      assertTrue(checked.findValue("summary").asString().contains("20 records of orders"), name);
     }
   }
 
@@ -210,10 +210,10 @@ class LostMetadataTest {
   void anOlderReleaseCannotReadTheMetadata() throws IOException {
     Path controller = STATES.resolve("4.4/other-cluster-id/controller100");
     assertEquals(
-        "safe", JsonRun.of("start", controller, "--release=4.4.0").path("answer").asText());
+        "safe", JsonRun.of("start", controller, "--release=4.4.0").path("answer").asString());
     assertEquals(
         List.of("broker-does-not-start"),
-        JsonRun.of("start", controller, "--release=4.2").findValuesAsText("id"));
+        JsonRun.of("start", controller, "--release=4.2").findValuesAsString("id"));
   }
 
   @Test
@@ -230,7 +230,7 @@ class LostMetadataTest {
       Files.write(file, Arrays.copyOf(bytes, RecordBatchHeader.read(bytes, 0).sizeBytes()));
       assertEquals(
           List.of("start-loses-records"),
-          JsonRun.of("start", state.resolve(node)).findValuesAsText("id"),
+          JsonRun.of("start", state.resolve(node)).findValuesAsString("id"),
           node);
     }
   }

@@ -3,8 +3,6 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,6 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.samples.Effort;
 import org.w3c.dom.Element;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** From thousands of keys to hundreds of partitions, in all forms. */
 @Tag(Effort.SLOW)
@@ -51,7 +51,7 @@ class ManyFindingsTest {
         text.replace(cluster.toString(), "CLUSTER").replaceAll("\\\\\n +(?=CLUSTER|-p foo-0)", ""));
     JsonNode partition =
         new ObjectMapper().readTree(results.resolve("json").toFile()).at("/partitions/0");
-    assertEquals(3000, Set.copyOf(partition.findValuesAsText("fingerprint")).size());
+    assertEquals(3000, Set.copyOf(partition.findValuesAsString("fingerprint")).size());
     assertEquals(3000, partition.at("/groups/0/fingerprints").size());
     assertEquals(
         3000,

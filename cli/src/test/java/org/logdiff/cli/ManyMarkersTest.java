@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.cli.LargeLossTest.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.generate.GenerateReplicas;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A report has only a few examples of many lost markers, but every output covers all of them. */
 @Tag(Effort.SLOW)
@@ -51,7 +51,7 @@ class ManyMarkersTest {
 
   @Test
   void theJsonHasEachMarkerWithItsProof() {
-    assertEquals(MARKERS, Set.copyOf(findings.findValuesAsText("fingerprint")).size());
+    assertEquals(MARKERS, Set.copyOf(findings.findValuesAsString("fingerprint")).size());
     for (JsonNode finding : findings) {
       assertTrue(finding.at("/exhibits/0/header").isObject(), finding::toString);
       assertEquals(findings.at("/0/remedy"), finding.get("remedy"));
@@ -67,7 +67,7 @@ class ManyMarkersTest {
   void knownMarkersAreNotCounted() throws IOException {
     Path known =
         Files.write(
-            results.resolve("known"), findings.findValuesAsText("fingerprint").subList(0, 25));
+            results.resolve("known"), findings.findValuesAsString("fingerprint").subList(0, 25));
     assertRow(MARKERS - 25, run(1, cluster, "--known", known));
   }
 
@@ -76,12 +76,12 @@ class ManyMarkersTest {
     List<String> later = new ArrayList<>();
     findings.forEach(each -> {
       if (each.get("producerId").asInt() >= 1040) {
-        later.add(each.get("fingerprint").asText());
+        later.add(each.get("fingerprint").asString());
       }
     });
     Path known = Files.write(results.resolve("known"), later);
     JsonNode earlier = incident("--known", known);
-    Files.writeString(known, earlier.get("lastingFingerprint").asText());
+    Files.writeString(known, earlier.get("lastingFingerprint").asString());
     assertEquals(40, earlier.get("count").asInt());
     assertRow(later.size(), run(1, cluster, "--known", known));
   }
@@ -99,7 +99,7 @@ class ManyMarkersTest {
   void anyMarkerCanBeChosen() throws IOException {
     JsonNode chosen = findings.get(MARKERS / 2);
     JsonNode excerpt =
-        JsonRun.of(cluster, "--finding", chosen.get("fingerprint").asText())
+        JsonRun.of(cluster, "--finding", chosen.get("fingerprint").asString())
             .at("/partitions/0/findings");
     assertEquals(1, excerpt.size());
     assertEquals(chosen.get("exhibits"), excerpt.at("/0/exhibits"));
@@ -125,7 +125,10 @@ class ManyMarkersTest {
     assertEquals(
         MARKERS,
         new ObjectMapper()
-            .readTree(json.toFile()).at("/brokers/0/findings").findValuesAsText("summary").stream()
+                .readTree(json.toFile())
+                .at("/brokers/0/findings")
+                .findValuesAsString("summary")
+                .stream()
                 .filter(each -> each.startsWith("foo-0: broker 2 missed"))
                 .count());
   }

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +26,8 @@ import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.generate.GenerateReplicas;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** An outage that has hit each partition of a broker. The pasted commands share one folder. */
 @Execution(ExecutionMode.SAME_THREAD)
@@ -88,7 +88,7 @@ class ManyPartitionsTest {
     assertEquals(PARTITIONS, assignment.get("partitions").size());
     for (JsonNode each : assignment.get("partitions")) {
       assertTrue(
-          NAMES.contains(each.get("topic").asText() + "-" + each.get("partition").intValue()));
+          NAMES.contains(each.get("topic").asString() + "-" + each.get("partition").intValue()));
       assertEquals("[1,3]", each.get("replicas").toString());
     }
     assertTrue(List.of(paste("logdiff " + cluster, "").split("\\s")).containsAll(NAMES));
@@ -132,7 +132,7 @@ class ManyPartitionsTest {
   private static List<String> numbersIn(String file) throws IOException {
     return new ObjectMapper()
         .readTree(results.resolve(file).toFile())
-        .findValuesAsText("partition");
+        .findValuesAsString("partition");
   }
 
   @Test

@@ -83,7 +83,7 @@ class MetadataOnlyTest {
         "COMMAND_CONFIG=admin.properties",
         "printf '%s\\n' visits orders audit | xargs -L 1 -P 4 kafka-configs.sh");
     assertFalse(run.out().contains("monitor.properties"), run.out());
-    assertEquals("pause-compaction", run.json().at("/plan/steps/0/actions/0/type").asText());
+    assertEquals("pause-compaction", run.json().at("/plan/steps/0/actions/0/type").asString());
 
     cluster.orders.settings().put("min.compaction.lag.ms", "5");
     assertSays(cluster.watch(), 1, "'orders --add-config min.compaction.lag.ms=100000000000005,");
@@ -99,7 +99,7 @@ class MetadataOnlyTest {
     cluster.brokerIsDownFor(ofHours(hours));
     Run run = cluster.watch();
     assertSays(run, status, text);
-    assertEquals(stage, run.json().at("/outages/0/stage").asText());
+    assertEquals(stage, run.json().at("/outages/0/stage").asString());
   }
 
   @Test
@@ -135,7 +135,8 @@ class MetadataOnlyTest {
         "paused in time",
         "Check that all replicas are in the ISR",
         "--add-config min.compaction.lag.ms=59999");
-    assertTrue(run.json().at("/resumeCommands/0").asText().contains("min.compaction.lag.ms=59999"));
+    assertTrue(
+        run.json().at("/resumeCommands/0").asString().contains("min.compaction.lag.ms=59999"));
     assertFalse(run.metrics().contains("logdiff_risk_seconds_left{"));
 
     cluster.brokers.startAll();

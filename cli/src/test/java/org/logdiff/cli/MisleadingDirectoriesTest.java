@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,8 @@ import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A directory's name reads like another broker's id. In each sample, broker 2 is wrong. */
 class MisleadingDirectoriesTest {
@@ -62,8 +62,8 @@ class MisleadingDirectoriesTest {
           document
               .path("partitions")
               .valueStream()
-              .filter(each -> each.path("partition").asText().equals("foo-0"))
-              .map(each -> each.at("/wrong/0").asText())
+              .filter(each -> each.path("partition").asString().equals("foo-0"))
+              .map(each -> each.at("/wrong/0").asString())
               .toList());
       SlimRuns.Run verified = SlimRuns.run("verify-evidence", report, brokers);
       assertEquals(0, verified.status(), verified.toString());
@@ -139,7 +139,11 @@ class MisleadingDirectoriesTest {
   @Test
   void evidenceFromTheCoordinatorNamesItsBroker() throws IOException {
     List<Path> brokers = copies("two-late-replicas", "h1/data", "h2/data", "h3/data");
-    List<String> names = json("check", brokers).findValuesAsText("replica");
+    List<String> names =
+        json("check", brokers).findValues("replica").stream()
+            .filter(JsonNode::isString)
+            .map(JsonNode::asString)
+            .toList();
     assertTrue(names.contains("h2/data") && !names.contains("data"), names.toString());
     Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef");
     assertFalse(json("check", brokers, "--redact", secret).toString().contains("data/"));

@@ -43,8 +43,8 @@ class MuteLawTest {
           expect(1, cluster.compare())
               .json()
               .at("/partitions/0/findings")
-              .findValuesAsText("fingerprint");
-      List<String> groups = expect(1, cluster.watch()).json().findValuesAsText("fingerprint");
+              .findValuesAsString("fingerprint");
+      List<String> groups = expect(1, cluster.watch()).json().findValuesAsString("fingerprint");
       String known =
           "--known=" + Files.write(folder.resolve("known"), seed % 2 == 0 ? single : groups);
       Collections.shuffle(markers, random);
@@ -83,7 +83,7 @@ class MuteLawTest {
       if (source.equals("text")) {
         Files.writeString(file, text);
       } else if (source.equals("page")) {
-        Files.write(file, cluster.watch().json().findValuesAsText("fingerprint"));
+        Files.write(file, cluster.watch().json().findValuesAsString("fingerprint"));
       }
       String known = "--known=" + file;
       for (int third = 1; third < 3; third++) {

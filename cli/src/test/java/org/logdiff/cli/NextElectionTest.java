@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** What the commands say of the election that follows a start. */
 class NextElectionTest {
@@ -30,7 +30,7 @@ class NextElectionTest {
   void aSoundBrokerMustNotStartIfThatElectsAShortLastKnownLeader() throws IOException {
     cluster.killed(2).running(1, 3).shortened(3, 0).offline(0, 3, 2);
     for (JsonNode answer : List.of(start(2), start(2, "--quick"), compare())) {
-      assertEquals(List.of("start-loses-records"), answer.findValuesAsText("id"));
+      assertEquals(List.of("start-loses-records"), answer.findValuesAsString("id"));
       assertSays(
           "broker 3 lacks offsets 36 to 39, so broker 1 and broker 2 would truncate committed",
           answer);
@@ -75,21 +75,21 @@ class NextElectionTest {
   @Test
   void thatStartIsHarmlessAfterACleanShutdownOrWhileTheShortBrokerIsStopped() throws IOException {
     cluster.killed(3).running(1).shortened(3, 0).offline(0, 3, 2);
-    assertEquals("safe", start(3).path("answer").asText());
+    assertEquals("safe", start(3).path("answer").asString());
     cluster.killed(2);
-    assertEquals("safe", start(2).path("answer").asText());
-    assertEquals("not-safe", start(3).path("answer").asText());
+    assertEquals("safe", start(2).path("answer").asString());
+    assertEquals("not-safe", start(3).path("answer").asString());
   }
 
   @Test
   void aLastKnownLeaderThatWasNotGivenLeavesTheAnswerOpen() throws IOException {
     cluster.killed(2).running(1, 3).offline(0, 3, 2);
-    assertEquals("safe", start(2).path("answer").asText());
+    assertEquals("safe", start(2).path("answer").asString());
     assertEquals(
         "undetermined",
         JsonRun.of("start", cluster.broker(2), "--beside", cluster.broker(1))
             .path("answer")
-            .asText());
+            .asString());
   }
 
   @ParameterizedTest
@@ -101,8 +101,8 @@ class NextElectionTest {
         answer,
         JsonRun.of("start", cluster.broker(2), "--beside", cluster.broker(1))
             .path("answer")
-            .asText());
-    assertEquals("safe", start(2).path("answer").asText());
+            .asString());
+    assertEquals("safe", start(2).path("answer").asString());
   }
 
   /** Without the ELR, the controller does not mark that election as unclean. */
@@ -113,8 +113,8 @@ class NextElectionTest {
         "undetermined",
         JsonRun.of("start", cluster.broker(2), "--beside", cluster.broker(1))
             .path("answer")
-            .asText());
-    assertEquals("safe", start(2).path("answer").asText());
+            .asString());
+    assertEquals("safe", start(2).path("answer").asString());
   }
 
   @Test
@@ -124,13 +124,13 @@ class NextElectionTest {
         "safe",
         JsonRun.of("start", cluster.broker(1), "--beside", cluster.broker(2))
             .path("answer")
-            .asText());
+            .asString());
     cluster.killed(1);
     assertEquals(
         "undetermined",
         JsonRun.of("start", cluster.broker(1), "--beside", cluster.broker(2))
             .path("answer")
-            .asText());
+            .asString());
   }
 
   /** Only broker 1, which wrote the records, is known to have had them. */
@@ -143,17 +143,17 @@ class NextElectionTest {
         .shortened(leader, 0)
         .withHighWatermarksAt36()
         .offline(0, leader, 2);
-    assertEquals(answer, start(2).path("answer").asText());
+    assertEquals(answer, start(2).path("answer").asString());
   }
 
   @Test
   void aBrokerThatIsBehindMustNotStartFirstIfElectionsCanBeUnclean() throws IOException {
     cluster.shortened(3, 0).offline(0, 1, 1);
-    assertEquals("safe", start(3).path("answer").asText());
+    assertEquals("safe", start(3).path("answer").asString());
     cluster.set("unclean.leader.election.enable", "true");
     assertSays("Start broker 1 first, wait for the election in foo-0", start(3));
-    assertEquals("undetermined", compare().path("verdict").asText());
-    assertEquals("safe", start(1).path("answer").asText());
+    assertEquals("undetermined", compare().path("verdict").asString());
+    assertEquals("safe", start(1).path("answer").asString());
   }
 
   /** A copy of a running broker looks like the files of a killed one. */
@@ -171,7 +171,7 @@ class NextElectionTest {
     Files.delete(cluster.broker(2).resolve("foo-1/partition.metadata"));
     JsonNode answer = start(2);
     assertSays("Copy foo-0 and foo-1 on each broker before any broker starts", answer);
-    List<String> steps = answer.findValuesAsText("type");
+    List<String> steps = answer.findValuesAsString("type");
     assertTrue(steps.indexOf("copy-before-election") < steps.indexOf("elect-complete-replica"));
   }
 
@@ -192,7 +192,7 @@ class NextElectionTest {
       assertSays("only broker 1 has offsets 36-39", answer);
       assertSays("Starting broker 1 first does not keep them", answer);
       assertSays("copy foo-0 on broker 1 before any broker starts", answer);
-      assertFalse(answer.findValuesAsText("type").contains("start-in-order"));
+      assertFalse(answer.findValuesAsString("type").contains("start-in-order"));
     }
   }
 

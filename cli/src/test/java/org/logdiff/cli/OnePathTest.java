@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The screen, --plan and the page show one path, which lacks nothing that the JSON has. */
 class OnePathTest {
@@ -88,7 +88,7 @@ class OnePathTest {
   }
 
   private static Stream<String> texts(JsonNode action, String field) {
-    return action.path(field).valueStream().map(each -> plain(each.get("text").asText()));
+    return action.path(field).valueStream().map(each -> plain(each.get("text").asString()));
   }
 
   private static List<String> titlesIn(String text) {

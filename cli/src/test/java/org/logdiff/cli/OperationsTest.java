@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A program that follows the operations of a step does what a person does who reads its sentences.
@@ -68,9 +68,9 @@ class OperationsTest {
             step.path("operations")
                 .valueStream()
                 .filter(each -> each.get("instruction").asInt() == index)
-                .map(each -> each.get("type").asText())
+                .map(each -> each.get("type").asString())
                 .toList();
-        String text = instructions.get(i).get("text").asText();
+        String text = instructions.get(i).get("text").asString();
         requireFittingCommands(step, i);
         SENTENCES.forEach((type, sentence) ->
             assertTrue(
@@ -94,9 +94,9 @@ class OperationsTest {
     JsonNode instruction = step.get("instructions").get(index);
     boolean isStopped =
         step.path("preconditions").toString().contains("\"broker-stopped\"")
-            || step.path("type").asText().equals("move-foreign-files");
+            || step.path("type").asString().equals("move-foreign-files");
     for (JsonNode operation : step.path("operations")) {
-      String type = operation.get("type").asText();
+      String type = operation.get("type").asString();
       if (type.equals("stop")) {
         isStopped = operation.get("instruction").asInt() <= index;
       } else if (type.startsWith("start") && operation.get("instruction").asInt() <= index) {
@@ -105,18 +105,18 @@ class OperationsTest {
     }
     for (JsonNode command : instruction.path("commands")) {
       assertTrue(
-          isStopped || !CHANGES_FILES.matcher(command.asText()).find(),
+          isStopped || !CHANGES_FILES.matcher(command.asString()).find(),
           () -> "this changes the files of a broker that may be running: " + instruction);
       assertTrue(
-          !MOVES_REPLICA.matcher(command.asText()).find()
+          !MOVES_REPLICA.matcher(command.asString()).find()
               || step.toString().contains("f=cleaner-offset-checkpoint"),
           () -> "this leaves the partition's entry in the cleaner's checkpoint: " + instruction);
       assertFalse(
-          ASKS_FOR_ANOTHER_COMMAND.matcher(instruction.get("text").asText()).find(),
+          ASKS_FOR_ANOTHER_COMMAND.matcher(instruction.get("text").asString()).find(),
           () -> "the sentence asks for another command than its own: " + instruction);
     }
     JsonNode commands = instruction.path("commands");
-    for (MatchResult named : TYPED.matcher(instruction.get("text").asText()).results().toList()) {
+    for (MatchResult named : TYPED.matcher(instruction.get("text").asString()).results().toList()) {
       assertTrue(
           commands.isEmpty() || commands.toString().contains(named.group()),
           () -> "the commands lack the " + named.group() + " of their sentence: " + instruction);
@@ -161,7 +161,7 @@ class OperationsTest {
         List.of("7 wait-until-directory-dropped kafka2=2", "10 wait-until-in-isr kafka2=2"),
         operations(report, "rebuild-by-reassignment"));
     assertEquals(
-        "replicas", step(report, "save-copies").at("/instructions/0/hosts/scope").asText());
+        "replicas", step(report, "save-copies").at("/instructions/0/hosts/scope").asString());
   }
 
   @Test
@@ -171,7 +171,7 @@ class OperationsTest {
     JsonNode alone =
         JsonRun.of("salvage", broker, "-p", "foo-0", "--out", folder.resolve("a/foo-0"));
     assertEquals(List.of("0 stop kafka1=1"), operations(alone, "replace-directory"));
-    assertEquals("foo-0", step(alone, "replace-directory").get("partition").asText());
+    assertEquals("foo-0", step(alone, "replace-directory").get("partition").asString());
     assertEquals(
         List.of("0 simulate-start kafka1=1", "1 start kafka1=1"),
         operations(alone, "start-replaced-brokers"));
@@ -184,7 +184,7 @@ class OperationsTest {
 
   private static JsonNode step(JsonNode document, String type) {
     return document.findParents("instructions").stream()
-        .filter(step -> step.get("type").asText().equals(type))
+        .filter(step -> step.get("type").asString().equals(type))
         .findFirst()
         .orElseThrow();
   }
@@ -197,8 +197,8 @@ class OperationsTest {
             "%s %s %s=%s"
                 .formatted(
                     each.get("instruction"),
-                    each.get("type").asText(),
-                    each.at("/nodes/listed/0/name").asText(),
+                    each.get("type").asString(),
+                    each.at("/nodes/listed/0/name").asString(),
                     each.at("/nodes/listed/0/nodeId")))
         .toList();
   }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /** What a plan does about an earlier pause and about Strimzi, without a metadata log. */
 class PauseInPlanTest {
@@ -162,7 +162,7 @@ class PauseInPlanTest {
   private List<String> types() throws IOException {
     List<String> types = new ArrayList<>();
     for (JsonNode step : JsonRun.of(arguments.toArray()).at("/plan/steps")) {
-      step.get("actions").forEach(action -> types.add(action.get("type").asText()));
+      step.get("actions").forEach(action -> types.add(action.get("type").asString()));
     }
     return types;
   }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The question is about foo-0. A fault of foo-1 changes the plan only if that plan starts the
@@ -138,7 +138,7 @@ class PlanScopeLawTest {
     JsonNode steps =
         JsonRun.of("start", cluster.broker(1), cluster.broker(2), cluster.broker(3))
             .at("/plan/steps");
-    List<String> types = steps.findValuesAsText("type");
+    List<String> types = steps.findValuesAsString("type");
     int rebuild = types.indexOf("rebuild-on-disk");
     assertTrue(
         rebuild > 0 && types.subList(0, rebuild).contains("start-when-safe"), types::toString);
@@ -282,6 +282,6 @@ class PlanScopeLawTest {
   }
 
   private static String typeOf(JsonNode node) {
-    return node.path("type").asText();
+    return node.path("type").asString();
   }
 }

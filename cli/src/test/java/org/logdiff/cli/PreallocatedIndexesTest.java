@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /** The zeros in a running broker's indexes are not read, and the entries are still checked. */
 @Isolated
@@ -78,7 +78,7 @@ class PreallocatedIndexesTest {
     letRun();
     Files.write(index, ByteBuffer.allocate(INDEX_BYTES).putInt(1).putInt(7).array());
     JsonNode report = JsonRun.of("check", broker, "-p", "foo-0");
-    assertTrue(report.findValuesAsText("id").contains("offset-index-wrong-entry"));
+    assertTrue(report.findValuesAsString("id").contains("offset-index-wrong-entry"));
     assertTrue(report.toString().contains(NOTE));
   }
 
@@ -89,8 +89,8 @@ class PreallocatedIndexesTest {
     Files.setLastModifiedTime(index, FileTime.fromMillis(0));
     JsonNode report = JsonRun.of("check", broker, "-p", "foo-0");
     assertTrue(
-        report.findValuesAsText("id").contains("damaged-index"),
-        report.findValuesAsText("id")::toString);
+        report.findValuesAsString("id").contains("damaged-index"),
+        report.findValuesAsString("id")::toString);
     assertFalse(report.toString().contains(NOTE));
 
     long before = ReadOnlyFile.totalBytesRead();

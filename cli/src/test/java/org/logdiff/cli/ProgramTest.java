@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -32,6 +31,7 @@ import org.logdiff.cli.compare.CompareCommand;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadingPace;
+import tools.jackson.databind.ObjectMapper;
 
 class ProgramTest {
   private static final ComparisonReport BROKEN =
@@ -178,7 +178,7 @@ class ProgramTest {
   void jsonToStandardOutputIsAllThatIsThere() throws IOException {
     assertEquals(1, run((request, progress) -> BROKEN, "/x", "/y", "--json", "-"));
     var root = new ObjectMapper().readTree(test.out());
-    assertEquals("inconsistent", root.get("verdict").textValue());
+    assertEquals("inconsistent", root.get("verdict").stringValue(null));
     assertEquals("[\"/x\",\"/y\",\"--json\",\"-\"]", root.at("/tool/commandLine").toString());
     assertEquals("", test.err());
   }
@@ -191,7 +191,7 @@ class ProgramTest {
         1, run((request, progress) -> BROKEN, "/x", "/y", "--json", file.toString(), "-k"));
     assertTrue(test.out().startsWith("foo-0: INCONSISTENT"), test.out());
     var root = new ObjectMapper().readTree(file.toFile());
-    assertEquals("K", root.at("/partitions/0/findings/0/key/text").textValue());
+    assertEquals("K", root.at("/partitions/0/findings/0/key/text").stringValue(null));
     try (Stream<Path> files = Files.list(folder)) {
       assertEquals(List.of(file), files.toList());
     }

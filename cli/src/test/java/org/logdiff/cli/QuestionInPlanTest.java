@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +22,8 @@ import org.logdiff.analysis.evidence.fetched.FetchManifest;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What the plan does while something is not known, on captures without their metadata log. */
 class QuestionInPlanTest {
@@ -44,7 +44,7 @@ class QuestionInPlanTest {
         new ObjectMapper()
             .readTree(json).at("/plan/steps").findValues("alternatives").stream()
                 .map(each -> each.path(each.size() - 1))
-                .filter(each -> each.at("/type").asText().equals("decide"))
+                .filter(each -> each.at("/type").asString().equals("decide"))
                 .findFirst()
                 .orElseThrow();
 
@@ -52,15 +52,15 @@ class QuestionInPlanTest {
     assertTrue(
         asking.subList(0, question).stream()
             // A start is needed under every answer.
-            .filter(each -> !each.at("/type").asText().matches("move-leadership|catch-up"))
-            .noneMatch(each -> each.at("/effect").asText().equals("destroys")));
+            .filter(each -> !each.at("/type").asString().matches("move-leadership|catch-up"))
+            .noneMatch(each -> each.at("/effect").asString().equals("destroys")));
     assertTrue(types(asking).stream().noneMatch(type -> type.startsWith("choose-")));
 
     List<String> printed = new ArrayList<>();
     aboutThePast
         .findValue("instructions")
         .findValues("commands")
-        .forEach(all -> all.forEach(each -> printed.add(each.asText())));
+        .forEach(all -> all.forEach(each -> printed.add(each.asString())));
     String last = printed.get(printed.size() - 1);
     assertTrue(last.startsWith("logdiff " + command) && last.endsWith(" --away BROKERS"), last);
     List<String> answer = List.of(last.replace("BROKERS", "2").split(" "));
@@ -71,8 +71,8 @@ class QuestionInPlanTest {
     assertEquals(
         List.of("kafka2"),
         answered.stream()
-            .filter(each -> each.at("/type").asText().startsWith("rebuild-"))
-            .map(each -> each.at("/broker").asText())
+            .filter(each -> each.at("/type").asString().startsWith("rebuild-"))
+            .map(each -> each.at("/broker").asString())
             .toList());
   }
 
@@ -385,6 +385,6 @@ class QuestionInPlanTest {
   }
 
   private static List<String> types(List<JsonNode> actions) {
-    return actions.stream().map(action -> action.at("/type").asText()).toList();
+    return actions.stream().map(action -> action.at("/type").asString()).toList();
   }
 }

@@ -99,7 +99,7 @@ class QuietRunsTest {
     expect(0, cluster.compare(ONE_PARTITION));
     busyFor(ofMinutes(1));
     cluster.brokers.startAll();
-    assertEquals("too-short", expect(0, cluster.watch()).json().at("/outages/0/stage").asText());
+    assertEquals("too-short", expect(0, cluster.watch()).json().at("/outages/0/stage").asString());
     expect(3, cluster.compare(ONE_PARTITION), "Not compared since a long outage");
     expect(0, cluster.compare(ONE_PARTITION));
     assertTrue(expect(0, cluster.watch()).json().path("outages").isEmpty());
@@ -132,7 +132,7 @@ class QuietRunsTest {
     cluster.orders.settings().put("min.compaction.lag.ms", "86400000");
     cluster.orders.settings().put(name, value);
     cluster.brokerIsDownFor(ofHours(3));
-    assertEquals(stage, cluster.watch().json().at("/outages/0/stage").asText());
+    assertEquals(stage, cluster.watch().json().at("/outages/0/stage").asString());
   }
 
   @Test

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -31,6 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Export and salvage end with status 0 only if every record of the partition is accounted for. */
 class RecordsAccountedForTest {
@@ -490,7 +490,7 @@ class RecordsAccountedForTest {
     JsonNode report = new ObjectMapper().readTree(salvage(0, logDir, "--json", "-"));
     return report.at("/steps/0").findValues("commands").stream()
         .flatMap(JsonNode::valueStream)
-        .map(JsonNode::asText)
+        .map(JsonNode::asString)
         .filter(command -> command.contains(" cp -R "))
         .findFirst()
         .orElseThrow();

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /** {@code salvage} and {@code usage} on partitions that have several replicas. */
 class ReplicatedRescueTest {
@@ -88,18 +88,18 @@ class ReplicatedRescueTest {
     assertTrue(plan.toString().contains("has not been raised since it stopped"));
     for (JsonNode commands : plan.findValues("commands")) {
       for (JsonNode command : commands) {
-        if (!command.asText().startsWith("logdiff ")) {
-          ProcessBuilder shell = new ProcessBuilder("sh", "-c", command.asText()).inheritIO();
+        if (!command.asString().startsWith("logdiff ")) {
+          ProcessBuilder shell = new ProcessBuilder("sh", "-c", command.asString()).inheritIO();
           shell.environment().put("BROKER_LOG_DIR", logDir.toString());
           shell.environment().put("BACKUP_DIR", folder.toString());
-          assertEquals(0, shell.start().waitFor(), command::asText);
+          assertEquals(0, shell.start().waitFor(), command::asString);
         }
       }
     }
     assertEquals(List.of(), segment(logDir, FIRST));
     assertEquals(
         "safe",
-        JsonRun.of("start", logDir, settings.get(0), settings.get(1)).path("answer").asText());
+        JsonRun.of("start", logDir, settings.get(0), settings.get(1)).path("answer").asString());
   }
 
   @Test

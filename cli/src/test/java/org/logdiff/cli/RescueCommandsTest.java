@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class RescueCommandsTest {
   private static final Pattern CONSUMED =
@@ -93,8 +93,8 @@ class RescueCommandsTest {
   private static String text(JsonNode bytes) {
     String text =
         bytes.isObject()
-            ? new String(Base64.getDecoder().decode(bytes.get("base64").asText()), UTF_8)
-            : bytes.asText();
+            ? new String(Base64.getDecoder().decode(bytes.get("base64").asString()), UTF_8)
+            : bytes.asString();
     return bytes.isNull()
         ? "\\N"
         : text.replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n").replace("\r", "\\r");

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.cli.WholeOutageTest.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.WholeOutageTest.Printed;
 import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The same short logs are a loss after a power failure, and nothing in a copy of running brokers.
@@ -150,7 +150,7 @@ class RunningBrokersTest {
   void aPlanThatAssumesACrashChecksThatFirstAndStopsNoBroker() throws IOException {
     cluster.inSync(0).inSync(1).shortened(2, 0).withHighWatermarksAt36();
     JsonNode steps = JsonRun.of("start", cluster.broker(1).getParent()).at("/plan/steps");
-    List<String> types = steps.findValuesAsText("type");
+    List<String> types = steps.findValuesAsString("type");
     assertEquals("check-brokers-are-down", types.get(0));
     assertTrue(types.contains("copy-log-tails"), types::toString);
     assertFalse(steps.toString().contains("\"stop\""), steps::toString);

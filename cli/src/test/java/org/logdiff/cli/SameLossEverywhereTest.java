@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +30,8 @@ import org.logdiff.analysis.report.Severity;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** On every sample, {@code txns}, {@code key} and the shell name the losses of the comparison. */
 @Tag(Effort.SLOW)
@@ -69,9 +69,9 @@ class SameLossEverywhereTest {
     String broker = path(sample) + "/kafka";
     for (JsonNode lost : json("txns", broker + 1, broker + 2, broker + 3).get("lostMarkers")) {
       listed.add(
-          lost.get("partition").asText()
+          lost.get("partition").asString()
               + " "
-              + lost.get("finding").asText()
+              + lost.get("finding").asString()
               + " "
               + lost.get("producerId"));
     }
@@ -82,12 +82,12 @@ class SameLossEverywhereTest {
   private static void assertTrueOutcomes(String sample, JsonNode listing) throws IOException {
     for (JsonNode loss : LossRowsTest.losses(sample)) {
       String opposite =
-          loss.get("kind").asText().equals("lost-commit-marker") ? "aborted" : "committed";
+          loss.get("kind").asString().equals("lost-commit-marker") ? "aborted" : "committed";
       for (JsonNode transaction : listing.get("transactions")) {
         for (JsonNode part : transaction.get("parts")) {
           if (part.get("partition").equals(loss.get("partition"))
               && part.at("/data/0").equals(loss.get("firstOffset"))) {
-            assertNotEquals(opposite, transaction.get("outcome").asText(), transaction::toString);
+            assertNotEquals(opposite, transaction.get("outcome").asString(), transaction::toString);
           }
         }
       }

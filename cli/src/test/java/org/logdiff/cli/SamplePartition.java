@@ -3,8 +3,6 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +15,8 @@ import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A partition of a captured sample, with what its producers and consumers were told. */
 record SamplePartition(Sample sample, JsonNode truth, String name) {
@@ -34,7 +34,7 @@ record SamplePartition(Sample sample, JsonNode truth, String name) {
       truth
           .path("transactions")
           .valueStream()
-          .map(each -> each.get("partition").asText())
+          .map(each -> each.get("partition").asString())
           .distinct()
           .forEach(name -> all.add(new SamplePartition(sample, truth, name)));
     }
@@ -46,7 +46,7 @@ record SamplePartition(Sample sample, JsonNode truth, String name) {
     return truth
         .path(list)
         .valueStream()
-        .filter(each -> each.path("partition").asText().equals(name));
+        .filter(each -> each.path("partition").asString().equals(name));
   }
 
   /** The transaction that wrote the record at an offset. */

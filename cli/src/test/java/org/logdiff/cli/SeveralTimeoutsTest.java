@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /**
  * On Kafka 4.4.0, an application died three times with an offset commit pending, and took a new
@@ -66,7 +66,7 @@ class SeveralTimeoutsTest {
   void anAgeByTheMetadataLogIsAsCertainInTheJsonAsInTheText() throws IOException {
     assertTrue(txns(cluster, "--open").contains("(most likely for at least 12 min"));
     JsonNode certainty = JsonRun.of("txns", cluster, "--open").at("/blocked/0/open/0/certainty");
-    assertEquals("probable", certainty.path("asOf").asText());
-    assertEquals("proven", certainty.path("reason").asText());
+    assertEquals("probable", certainty.path("asOf").asString());
+    assertEquals("proven", certainty.path("reason").asString());
   }
 }

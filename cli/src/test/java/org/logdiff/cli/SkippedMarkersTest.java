@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -30,6 +29,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The sample in which Kafka 4.4.0 has skipped five markers. {@code SkippedMarkerTrial} runs its
@@ -71,7 +71,7 @@ class SkippedMarkersTest {
     return JsonRun.of(words(command, brokers, "-p", partition)).findValues("findings").stream()
         .flatMap(JsonNode::valueStream)
         .filter(JsonNode::isObject)
-        .map(each -> each.path("id").asText())
+        .map(each -> each.path("id").asString())
         .distinct()
         .toList();
   }
@@ -168,7 +168,7 @@ class SkippedMarkersTest {
             "correct-wrong-outcomes"),
         plan.findValues("actions").stream()
             .flatMap(JsonNode::valueStream)
-            .map(each -> each.path("type").asText())
+            .map(each -> each.path("type").asString())
             .toList());
     assertSays(text("compare", SAMPLE.brokers(), "--plan"), "This concerns foo-1 and foo-2.");
     assertSays(
@@ -565,8 +565,8 @@ class SkippedMarkersTest {
     Set<String> fingerprints = new HashSet<>();
     for (JsonNode each :
         JsonRun.of(words("compare", brokers, options)).at("/partitions/0/findings")) {
-      if (!each.get("id").asText().equals("segment-lost-on-all-replicas")) {
-        fingerprints.add(each.get("fingerprint").asText());
+      if (!each.get("id").asString().equals("segment-lost-on-all-replicas")) {
+        fingerprints.add(each.get("fingerprint").asString());
       }
     }
     return fingerprints;
@@ -631,14 +631,14 @@ class SkippedMarkersTest {
   void startWarnsUnlessTheOnlyEligibleLeaderComesFirst() throws IOException {
     JsonNode warned =
         JsonRun.of("start", stopped(2), "--beside", stopped(1), stopped(3), stopped(100));
-    assertEquals("undetermined", warned.path("answer").asText());
+    assertEquals("undetermined", warned.path("answer").asString());
     assertSays(
         warned.toString(), "start-skips-marker", "Bring up broker 3 before any other broker");
     assertEquals(
         "safe",
         JsonRun.of("start", stopped(3), "--beside", stopped(1), stopped(2), stopped(100))
             .path("answer")
-            .asText());
+            .asString());
   }
 
   @Test

@@ -53,7 +53,7 @@ class StaleIndexEntryTest {
     if (!isStopped) {
       Files.delete(broker.resolve(".kafka_cleanshutdown"));
     }
-    List<String> ids = JsonRun.of("check", broker, "-p", "foo-0").findValuesAsText("id");
+    List<String> ids = JsonRun.of("check", broker, "-p", "foo-0").findValuesAsString("id");
     assertEquals(isReported, ids.contains("offset-index-wrong-entry"));
     assertEquals(isReported, ids.contains("time-index-wrong-entry"));
     TestConsole test = TestConsole.pipe();

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /** {@code start} is green only if every record is served afterwards, or drops out as intended. */
 class StartAccountTest {
@@ -30,7 +30,7 @@ class StartAccountTest {
   }
 
   private static String answer(Object... words) throws IOException {
-    return JsonRun.of(words).path("answer").asText();
+    return JsonRun.of(words).path("answer").asString();
   }
 
   private static List<Path> files(Path directory, String... prefixes) throws IOException {
@@ -61,15 +61,15 @@ class StartAccountTest {
   private void carryOut(JsonNode answer, String action, Path logDir) throws Exception {
     JsonNode step =
         answer.path("plan").findParents("instructions").stream()
-            .filter(each -> each.path("type").asText().equals(action))
+            .filter(each -> each.path("type").asString().equals(action))
             .findFirst()
             .orElseThrow();
     for (JsonNode commands : step.findValues("commands")) {
       for (JsonNode command : commands) {
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command.asText()).inheritIO();
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command.asString()).inheritIO();
         shell.environment().put("BROKER_LOG_DIR", logDir.toString());
         shell.environment().put("BACKUP_DIR", folder.toString());
-        assertEquals(0, shell.start().waitFor(), command::asText);
+        assertEquals(0, shell.start().waitFor(), command::asString);
       }
     }
   }
@@ -84,19 +84,19 @@ class StartAccountTest {
     String keep = "--config=retention.ms=-1";
     for (Path given : List.of(logDir, SlimRuns.collect(List.of(logDir), folder, keep).get(0))) {
       JsonNode started = JsonRun.of("start", given, keep);
-      assertEquals("undetermined", started.path("answer").asText());
-      assertEquals("deleted-segments", started.at("/brokers/0/dropouts/0/location").asText());
+      assertEquals("undetermined", started.path("answer").asString());
+      assertEquals("deleted-segments", started.at("/brokers/0/dropouts/0/location").asString());
       assertEquals(35, started.at("/brokers/0/dropouts/0/lastOffset").asLong());
     }
     JsonNode started = JsonRun.of("start", logDir, keep);
-    String fingerprint = started.at("/brokers/0/findings/0/fingerprint").asText();
+    String fingerprint = started.at("/brokers/0/findings/0/fingerprint").asString();
     Path known = Files.writeString(folder.resolve("known"), fingerprint + "\n");
     assertEquals("safe", answer("start", logDir, keep, "--known", known));
 
     carryOut(started, "save-deleted-segments", logDir);
     carryOut(started, "restore-deleted-segments", logDir);
     JsonNode restored = JsonRun.of("start", logDir, keep);
-    assertEquals("safe", restored.path("answer").asText());
+    assertEquals("safe", restored.path("answer").asString());
     assertEquals(0, restored.at("/brokers/0/dropouts").size());
   }
 
@@ -108,8 +108,8 @@ class StartAccountTest {
             Samples.named("not-compacted").broker("kafka1"),
             "--at",
             "2031-01-01T00:00:00Z");
-    assertEquals("safe", started.path("answer").asText());
-    assertEquals(List.of("true", "true"), started.findValuesAsText("intended"));
+    assertEquals("safe", started.path("answer").asString());
+    assertEquals(List.of("true", "true"), started.findValuesAsString("intended"));
   }
 
   @Test
@@ -119,7 +119,7 @@ class StartAccountTest {
       Files.delete(file);
     }
     assertEquals(
-        List.of("unaccounted-records"), JsonRun.of("start", logDir).findValuesAsText("id"));
+        List.of("unaccounted-records"), JsonRun.of("start", logDir).findValuesAsString("id"));
     for (Path file : files(logDir.resolve("foo-0"), base(0))) {
       Files.delete(file);
     }
@@ -140,7 +140,7 @@ class StartAccountTest {
               .path("notExamined")
               .toString()
               .contains("1 partition that the metadata assigns"));
-      answers.add(started.path("answer").asText());
+      answers.add(started.path("answer").asString());
       Path salt = Files.writeString(folder.resolve("salt"), "0123456789abcdef0123456789abcdef\n");
       String redacted = JsonRun.of("start", broker, "--redact", salt, "--redact-topics").toString();
       assertTrue(redacted.contains("absentPartitions"));
@@ -156,7 +156,7 @@ class StartAccountTest {
     for (Path broker : copy("healthy").brokers()) {
       dropWithDisk(broker, "bar", 0);
       JsonNode started = JsonRun.of("start", broker);
-      if (started.path("answer").asText().equals("not-safe")) {
+      if (started.path("answer").asString().equals("not-safe")) {
         assertTrue(started.path("plan").toString().contains("To accept the loss"));
         Path known = Files.writeString(folder.resolve("known.json"), started.toString());
         TestConsole test = TestConsole.pipe();
@@ -204,7 +204,7 @@ class StartAccountTest {
         "not-safe", answer("start", logDir, empty, "--config", properties, "--config", topics));
     String notes =
         JsonRun.of("start", logDir, empty, "--config", properties, "--config", topics)
-            .findValuesAsText("why")
+            .findValuesAsString("why")
             .toString();
     assertTrue(notes.contains("ZooKeeper mode") && !notes.contains("--config"), notes);
   }
@@ -247,7 +247,7 @@ class StartAccountTest {
     }
     toVersion0(logDir);
     assertEquals(
-        List.of("stray-holds-records"), JsonRun.of("start", logDir).findValuesAsText("id"));
+        List.of("stray-holds-records"), JsonRun.of("start", logDir).findValuesAsString("id"));
   }
 
   @Test
@@ -267,7 +267,7 @@ class StartAccountTest {
       }
     }
     JsonNode before = JsonRun.of("start", logDir);
-    assertEquals("not-safe", before.path("answer").asText());
+    assertEquals("not-safe", before.path("answer").asString());
     carryOut(before, "save-discarded-directories", logDir);
     assertEquals("safe", answer("start", logDir));
   }
@@ -321,7 +321,7 @@ class StartAccountTest {
     }
     Files.delete(segment);
     JsonNode started = JsonRun.of("start", logDir);
-    assertEquals("undetermined", started.path("answer").asText());
+    assertEquals("undetermined", started.path("answer").asString());
     assertTrue(started.path("notExamined").toString().contains(base(6) + ".log.gz"));
   }
 
@@ -330,8 +330,8 @@ class StartAccountTest {
     Path logDir = copy("lost-tombstone-and-abort-zookeeper").broker("kafka1");
     Files.move(logDir.resolve("foo-0"), logDir.resolve("foo-0." + "0".repeat(32) + "-delete"));
     JsonNode before = JsonRun.of("start", logDir);
-    assertEquals("undetermined", before.path("answer").asText());
-    assertEquals(List.of("false"), before.findValuesAsText("intended"));
+    assertEquals("undetermined", before.path("answer").asString());
+    assertEquals(List.of("false"), before.findValuesAsString("intended"));
   }
 
   @Test
@@ -383,11 +383,13 @@ class StartAccountTest {
     for (Path file : files(logDir.resolve("traces-0"), base(90))) {
       Files.move(file, file.resolveSibling(file.getFileName() + ".deleted"));
     }
-    assertTrue(JsonRun.of("start", logDir).findValuesAsText("summary").toString().contains(doubt));
+    assertTrue(
+        JsonRun.of("start", logDir).findValuesAsString("summary").toString().contains(doubt));
     for (Path file : files(logDir.resolve("traces-0"), base(90))) {
       Files.delete(file);
     }
-    assertTrue(JsonRun.of("start", logDir).findValuesAsText("summary").toString().contains(doubt));
+    assertTrue(
+        JsonRun.of("start", logDir).findValuesAsString("summary").toString().contains(doubt));
   }
 
   private static void toVersion0(Path logDir) throws IOException {
@@ -404,9 +406,9 @@ class StartAccountTest {
     Path second = sample.resolve("kafka2-disk2");
     for (String command : List.of("start", "check")) {
       List<String> joined =
-          JsonRun.of(command, first + "," + second).findValuesAsText("fingerprint");
+          JsonRun.of(command, first + "," + second).findValuesAsString("fingerprint");
       assertFalse(joined.isEmpty());
-      assertEquals(joined, JsonRun.of(command, first, second).findValuesAsText("fingerprint"));
+      assertEquals(joined, JsonRun.of(command, first, second).findValuesAsString("fingerprint"));
     }
     assertEquals(
         JsonRun.of("start", first + "," + second).path("brokers"),
@@ -418,7 +420,7 @@ class StartAccountTest {
     JsonNode started =
         JsonRun.of(
             "start", Samples.named("healthy").broker("kafka1"), copy("healthy").broker("kafka1"));
-    assertTrue(started.at("/failures/0").asText().endsWith("give each broker once"));
+    assertTrue(started.at("/failures/0").asString().endsWith("give each broker once"));
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -26,6 +25,7 @@ import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What is told of a start, by {@code start} and by the other commands; and that the steps heal it.
@@ -50,11 +50,11 @@ class StartCommandTest {
       if (started.toString().contains("this start sets off an election")) {
         assertTrue(
             List.of("unclean-election", "unclean-tail-below-min-isr").contains(sample.toString()));
-        assertEquals("undetermined", started.path("answer").asText());
-      } else if (!started.path("answer").asText().equals("safe")) {
-        assertEquals("safe", JsonRun.of("start", broker, "--quick").path("answer").asText());
+        assertEquals("undetermined", started.path("answer").asString());
+      } else if (!started.path("answer").asString().equals("safe")) {
+        assertEquals("safe", JsonRun.of("start", broker, "--quick").path("answer").asString());
         assertTrue(
-            JsonRun.of("check", broker).findValuesAsText("severity").contains("error"),
+            JsonRun.of("check", broker).findValuesAsString("severity").contains("error"),
             broker::toString);
       }
     }
@@ -136,15 +136,15 @@ class StartCommandTest {
     change.apply(logDir);
     String policy = "--config=cleanup.policy=delete";
     JsonNode finding = JsonRun.of("start", logDir, policy).at("/brokers/0/findings/0");
-    assertEquals(id, finding.path("id").asText());
+    assertEquals(id, finding.path("id").asString());
     assertTrue(JsonRun.of("check", logDir, policy).findParents("fingerprint").contains(finding));
     if (isHealedByMoving) {
       Files.delete(
           logDir.resolve(
               JsonRun.of("start", logDir, policy)
                   .at("/plan/steps/1/actions/0/targets/0/files/0")
-                  .asText()));
-      assertEquals("safe", JsonRun.of("start", logDir, policy).path("answer").asText());
+                  .asString()));
+      assertEquals("safe", JsonRun.of("start", logDir, policy).path("answer").asString());
     }
   }
 
@@ -159,7 +159,7 @@ class StartCommandTest {
         Files.delete(index);
       }
     }
-    assertEquals("safe", JsonRun.of("start", logDir).path("answer").asText());
+    assertEquals("safe", JsonRun.of("start", logDir).path("answer").asString());
     assertFalse(JsonRun.of("check", logDir).toString().contains("broker-does-not-start"));
   }
 
@@ -168,10 +168,10 @@ class StartCommandTest {
     Sample sample = Samples.named("healthy").copyTo(folder);
     Files.delete(sample.broker("kafka2").resolve("foo-0/partition.metadata"));
     assertEquals(
-        List.of("start-loses-records"), JsonRun.of(sample.directory()).findValuesAsText("id"));
+        List.of("start-loses-records"), JsonRun.of(sample.directory()).findValuesAsString("id"));
     assertEquals(
         List.of("start-loses-records"),
-        JsonRun.of("risk", sample.directory()).findValuesAsText("id"));
+        JsonRun.of("risk", sample.directory()).findValuesAsString("id"));
   }
 
   /** Whatever has cut it; only the broker that was stopped last can be elected. */
@@ -183,7 +183,7 @@ class StartCommandTest {
       Path log = broker.resolve(ACTIVE + ".log");
       byte[] whole = Files.readAllBytes(log);
       Files.write(log, new byte[0]);
-      ids.addAll(JsonRun.of("start", broker).findValuesAsText("id"));
+      ids.addAll(JsonRun.of("start", broker).findValuesAsString("id"));
       Files.write(log, whole);
     }
     ids.sort(null);
@@ -209,7 +209,7 @@ class StartCommandTest {
       Files.write(broker.resolve(ACTIVE + ".log"), new byte[0]);
       JsonNode started = JsonRun.of("start", broker);
       assertTrue(started.toString().contains("its checkpointed recovery point is 690"));
-      ids.addAll(started.findValuesAsText("id"));
+      ids.addAll(started.findValuesAsString("id"));
     }
     ids.sort(null);
     assertEquals(
@@ -229,10 +229,10 @@ class StartCommandTest {
     }
     Path broker = sample.broker("kafka1");
     Files.write(broker.resolve(ACTIVE + ".log"), new byte[0]);
-    assertEquals("not-safe", JsonRun.of("start", broker).path("answer").asText());
+    assertEquals("not-safe", JsonRun.of("start", broker).path("answer").asString());
     JsonNode beside = JsonRun.of("start", broker, "--beside", sample.broker("kafka2"));
-    assertEquals("undetermined", beside.path("answer").asText());
-    assertTrue(beside.findValuesAsText("id").contains("high-watermark-beyond-log-end"));
+    assertEquals("undetermined", beside.path("answer").asString());
+    assertTrue(beside.findValuesAsString("id").contains("high-watermark-beyond-log-end"));
   }
 
   @Test
@@ -310,7 +310,7 @@ class StartCommandTest {
             "start", sample.broker("kafka1"), sample.broker("kafka2"), sample.broker("kafka3"));
     assertEquals(
         1,
-        started.findValuesAsText("summary").stream()
+        started.findValuesAsString("summary").stream()
             .filter(summary -> summary.contains("can be elected leader without"))
             .count());
     assertFalse(started.toString().contains("kafka_cleanshutdown"));
@@ -372,8 +372,8 @@ class StartCommandTest {
     truth.load(new StringReader(Files.readString(sample.resolve("truth.properties"))));
     for (Path given : List.of(sample, SlimRuns.collect(List.of(sample), folder).get(0))) {
       JsonNode started = JsonRun.of("start", given);
-      assertEquals(List.of(truth.get("finding")), started.findValuesAsText("id"));
-      assertEquals(truth.get("processStarts"), started.findValue("processStarts").asText());
+      assertEquals(List.of(truth.get("finding")), started.findValuesAsString("id"));
+      assertEquals(truth.get("processStarts"), started.findValue("processStarts").asString());
     }
   }
 }

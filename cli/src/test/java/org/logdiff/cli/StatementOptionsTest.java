@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What the operator states, on a capture where broker 2 lost an ABORT of which nothing is left. */
 class StatementOptionsTest {
@@ -41,7 +41,7 @@ class StatementOptionsTest {
     JsonNode partition = partition(1);
     assertEquals("[]", partition.at("/wrong").toString());
     assertEquals("[]", partition.at("/right").toString());
-    assertEquals("--away", partition.at("/premises/question/options/0").asText());
+    assertEquals("--away", partition.at("/premises/question/options/0").asString());
   }
 
   @ParameterizedTest

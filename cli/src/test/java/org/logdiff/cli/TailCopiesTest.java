@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
 
 /** Brokers 1 and 3 each lack committed records that only the other one has. */
 class TailCopiesTest {
@@ -45,14 +45,14 @@ class TailCopiesTest {
         cluster.broker(1).resolve(LAST_OF_FOO_1), new byte[tornBytes], StandardOpenOption.APPEND);
 
     JsonNode answer = start(1);
-    assertFalse(answer.findValuesAsText("type").contains("start"), "no step starts a broker");
+    assertFalse(answer.findValuesAsString("type").contains("start"), "no step starts a broker");
     assertEquals(List.of(0, 0, 0, 0), copyTails(answer));
 
     for (String partition : List.of("foo-0", "foo-1")) {
       assertArrayEquals(log(1, partition), log(3, partition));
     }
     for (int node = 1; node <= 3; node++) {
-      assertEquals("safe", start(node).path("answer").asText());
+      assertEquals("safe", start(node).path("answer").asString());
     }
   }
 
@@ -66,7 +66,7 @@ class TailCopiesTest {
     Files.createFile(transactionIndex);
 
     copyTails(start(1));
-    assertFalse(start(1).findValuesAsText("type").contains("rebuild-indexes"));
+    assertFalse(start(1).findValuesAsString("type").contains("rebuild-indexes"));
     assertFalse(Files.exists(transactionIndex), "its entries can be for batches that have moved");
   }
 
@@ -74,7 +74,7 @@ class TailCopiesTest {
   void theComparisonOfOnePartitionCopiesTheTailsOfTheOthersToo() throws Exception {
     cluster.offline(0, 3, 2).offline(1, 1, 2);
     JsonNode answer = JsonRun.of(cluster.broker(1).getParent(), "-p", "foo-0");
-    assertFalse(answer.findValuesAsText("type").contains("start"), "no step starts a broker");
+    assertFalse(answer.findValuesAsString("type").contains("start"), "no step starts a broker");
     assertEquals(List.of(0, 0, 0, 0), copyTails(answer));
   }
 
@@ -109,7 +109,7 @@ class TailCopiesTest {
     assertTrue(start(1).toString().contains(", start broker 3 first"));
 
     assertEquals(List.of(0, 0), copyTails(start(1)));
-    assertEquals("safe", start(1).path("answer").asText());
+    assertEquals("safe", start(1).path("answer").asString());
   }
 
   @Test
@@ -118,16 +118,16 @@ class TailCopiesTest {
     cluster.inSync(0).inSync(1);
     Path checkpoint = cluster.broker(1).resolve("replication-offset-checkpoint");
     Files.writeString(checkpoint, Files.readString(checkpoint).replace("foo 1 36", "foo 1 40"));
-    assertEquals("undetermined", start(1).path("answer").asText());
+    assertEquals("undetermined", start(1).path("answer").asString());
     assertTrue(start(1).at("/brokers/0/mustNotStart").asBoolean());
 
     assertEquals(Set.of(0), Set.copyOf(copyTails(start(1))));
     for (int node = 1; node <= 3; node++) {
       assertArrayEquals(log(1, "foo-0"), log(node, "foo-0"));
       assertArrayEquals(log(3, "foo-1"), log(node, "foo-1"));
-      assertEquals(List.of(), start(node).path("brokers").findValuesAsText("id"));
+      assertEquals(List.of(), start(node).path("brokers").findValuesAsString("id"));
     }
-    assertEquals("safe", start(1).path("answer").asText());
+    assertEquals("safe", start(1).path("answer").asString());
   }
 
   @Test
@@ -148,7 +148,7 @@ class TailCopiesTest {
     cluster.shortened(1, 0).offline(0, 1, 1).offline(1, 3, 3);
     Files.writeString(checkpoint, stored);
 
-    List<String> steps = start(1).findValuesAsText("type");
+    List<String> steps = start(1).findValuesAsString("type");
     assertTrue(steps.contains("restore-missing-files"), steps::toString);
     assertFalse(steps.contains("elect-complete-replica"), steps::toString);
   }
@@ -160,7 +160,7 @@ class TailCopiesTest {
           cluster.broker(node).resolve("__cluster_metadata-0"), backup.resolve("metadata-" + node));
     }
     JsonNode answer = start(1);
-    assertEquals("undetermined", answer.path("answer").asText());
+    assertEquals("undetermined", answer.path("answer").asString());
     assertEquals("[\"foo-0\",\"foo-1\"]", answer.at("/brokers/0/uncheckedElections").toString());
   }
 
@@ -168,11 +168,11 @@ class TailCopiesTest {
   private List<Integer> copyTails(JsonNode answer) throws Exception {
     List<Integer> statuses = new ArrayList<>();
     for (JsonNode action : answer.path("plan").findParents("instructions")) {
-      if (action.path("type").asText().equals("copy-log-tails")) {
+      if (action.path("type").asString().equals("copy-log-tails")) {
         for (JsonNode instruction : action.findParents("hosts")) {
           statuses.add(
               run(
-                  instruction.at("/commands/0").asText(),
+                  instruction.at("/commands/0").asString(),
                   instruction.at("/hosts/listed/0/nodeId").asInt()));
         }
       }

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A support engineer fills in a ticket from the incident document alone. */
 class TicketTest {
@@ -47,18 +47,19 @@ class TicketTest {
 
     JsonNode ticket = truth.among(query());
 
-    assertEquals("foo-0", ticket.get("partition").asText());
-    assertEquals("proven", ticket.get("certainty").asText());
+    assertEquals("foo-0", ticket.get("partition").asString());
+    assertEquals("proven", ticket.get("certainty").asString());
     assertEquals(JSON.valueToTree(truth.keys()), ticket.get("keys"));
     assertEquals(
-        truth.transaction().map(each -> each.get("transactionalId").asText()).orElse(null),
-        ticket.get("transactionalId").textValue());
+        truth.transaction().map(each -> each.get("transactionalId").asString()).orElse(null),
+        ticket.get("transactionalId").stringValue(null));
     assertEquals(truth.transaction().isPresent(), ticket.hasNonNull("decided"));
-    assertEquals("yes", ticket.get("affectedNow").asText());
-    assertTrue(ticket.get("effect").asText().contains(effect), ticket::toString);
-    assertEquals(led.electedMs(), Instant.parse(ticket.get("leaderSince").asText()).toEpochMilli());
+    assertEquals("yes", ticket.get("affectedNow").asString());
+    assertTrue(ticket.get("effect").asString().contains(effect), ticket::toString);
+    assertEquals(
+        led.electedMs(), Instant.parse(ticket.get("leaderSince").asString()).toEpochMilli());
     assertTrue(
-        Instant.parse(ticket.get("firstLeaderAt").asText()).toEpochMilli() <= led.electedMs());
+        Instant.parse(ticket.get("firstLeaderAt").asString()).toEpochMilli() <= led.electedMs());
     assertTrue(Files.size(folder.resolve("ticket.json")) < 20_000);
   }
 
@@ -95,7 +96,7 @@ class TicketTest {
 
     JsonNode written = JSON.readTree(file.toFile());
     assertTrue(session.contains("The report is verified."), session);
-    assertEquals("case 17", written.at("/session/notes/0/text").asText());
+    assertEquals("case 17", written.at("/session/notes/0/text").asString());
     assertEquals(
         partition.json("compare", "-k", "--incident=-").get("losses"), written.get("losses"));
   }
@@ -108,10 +109,10 @@ class TicketTest {
 
     List<String> cited = new ArrayList<>();
     for (JsonNode exhibit : partition.json("compare", "--incident=-").findParents("shows")) {
-      if (exhibit.get("file").asText().endsWith(".txnindex")) {
+      if (exhibit.get("file").asString().endsWith(".txnindex")) {
         ByteBuffer entry =
             ByteBuffer.wrap(
-                    Files.readAllBytes(Path.of(exhibit.get("file").asText())),
+                    Files.readAllBytes(Path.of(exhibit.get("file").asString())),
                     exhibit.get("position").asInt(),
                     exhibit.get("length").asInt())
                 .slice();

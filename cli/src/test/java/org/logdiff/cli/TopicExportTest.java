@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The export of whole topics. In samples/usage, the topic events has three partitions. */
 class TopicExportTest {
@@ -131,7 +131,7 @@ class TopicExportTest {
                 temporary.resolve("out"),
                 "--json",
                 "-"));
-    List<String> titles = report.get("steps").findValuesAsText("title");
+    List<String> titles = report.get("steps").findValuesAsString("title");
     assertEquals(
         List.of("Create events again", "Produce the records that are still wanted"),
         titles.subList(1, 3));
@@ -163,7 +163,7 @@ class TopicExportTest {
     String command =
         JsonRun.of("salvage", old, "--out", temporary + "/new/events-0")
             .at("/stepsWithoutDowntime/0/instructions/0/commands/0")
-            .asText();
+            .asString();
     assertTrue(command.startsWith("logdiff export ${OLD_DIRS-} " + old + " "), command);
     assertTrue(
         command.endsWith("--topic events --skip-open --as kcat --out events-export/"), command);

@@ -2,12 +2,12 @@ package org.logdiff.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A tombstone or marker that the capture program made a broker miss, by the sample's truth.json.
@@ -40,9 +40,9 @@ record TrueLoss(SamplePartition partition, JsonNode finding) {
   /** One of tombstone, commit and abort. */
   String type() {
     return transaction()
-        .map(each -> each.get("outcome").asText().toLowerCase(Locale.ROOT))
-        .orElseGet(
-            () -> finding.get("kind").asText().replaceFirst(".*(tombstone|commit|abort).*", "$1"));
+        .map(each -> each.get("outcome").asString().toLowerCase(Locale.ROOT))
+        .orElseGet(() ->
+            finding.get("kind").asString().replaceFirst(".*(tombstone|commit|abort).*", "$1"));
   }
 
   List<String> keys() {
@@ -52,14 +52,14 @@ record TrueLoss(SamplePartition partition, JsonNode finding) {
                 .truthOf("produced")
                 .filter(each -> own.get("name").equals(each.get("transaction"))))
         .orElseGet(() -> Stream.of(finding))
-        .map(each -> each.get("key").asText())
+        .map(each -> each.get("key").asString())
         .toList();
   }
 
   /** Whether a period can have the lost record, by the times of the records around it. */
   boolean fits(JsonNode period) {
-    long fromMs = Instant.parse(period.get("from").asText()).toEpochMilli();
-    long untilMs = Instant.parse(period.get("until").asText()).toEpochMilli();
+    long fromMs = Instant.parse(period.get("from").asString()).toEpochMilli();
+    long untilMs = Instant.parse(period.get("until").asString()).toEpochMilli();
     return partition
         .truthOf("produced")
         .allMatch(each ->
@@ -74,7 +74,7 @@ record TrueLoss(SamplePartition partition, JsonNode finding) {
     List<JsonNode> own =
         all.stream()
             .filter(each ->
-                each.get("type").asText().equals(type())
+                each.get("type").asString().equals(type())
                     && each.get("brokerId").asInt() == broker()
                     && each.at("/offsets/0").asLong() <= offset()
                     && offset() <= each.at("/offsets/1").asLong())

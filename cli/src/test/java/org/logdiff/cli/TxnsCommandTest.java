@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -35,6 +33,8 @@ import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.txns.TransactionsJson;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code logdiff txns} where a transcript on a sample cannot show it. */
 class TxnsCommandTest {
@@ -83,10 +83,10 @@ class TxnsCommandTest {
   void aBrokerWithoutAPartition() throws IOException {
     Path sample = CAPTURED.resolve("healthy-transactions-tv0");
     JsonNode json = JsonRun.of("txns", sample.toString());
-    assertEquals("logdiff-survey/1", json.get("schema").textValue());
+    assertEquals("logdiff-survey/1", json.get("schema").stringValue(null));
     assertEquals(3, json.get("brokers").size());
-    assertEquals("timeout", json.at("/aborts/0/cause/id").textValue());
-    assertEquals("slow", json.at("/aborts/0/cause/transactionalId").textValue());
+    assertEquals("timeout", json.at("/aborts/0/cause/id").stringValue(null));
+    assertEquals("slow", json.at("/aborts/0/cause/transactionalId").stringValue(null));
     assertEquals(
         json.get("topics"), JsonRun.of("txns", sample + "/kafka1", "--topic", "*").get("topics"));
     assertEquals(2, run(sample.toString(), "--topic", "fo"));
@@ -213,8 +213,8 @@ class TxnsCommandTest {
     Path beside = temporary.resolve("out.json");
     assertEquals(0, run(logDir.toString(), "--json", beside.toString()));
     JsonNode json = new ObjectMapper().readTree(beside.toFile());
-    assertEquals("logdiff-transactions/1", json.get("schema").textValue());
-    assertEquals("txns", json.get("tool").get("commandLine").get(0).textValue());
+    assertEquals("logdiff-transactions/1", json.get("schema").stringValue(null));
+    assertEquals("txns", json.get("tool").get("commandLine").get(0).stringValue(null));
     assertTrue(test.out().startsWith("foo-0 on broker 1 (kafka1): "), test::out);
   }
 
@@ -225,7 +225,7 @@ class TxnsCommandTest {
     JsonNode json = new ObjectMapper().readTree(test.out());
     assertEquals(1, json.get("transactions").size());
     assertEquals(6, json.get("replica").get("lastStableOffset").intValue());
-    assertEquals("ONGOING", json.get("coordinator").get(0).get("state").textValue());
+    assertEquals("ONGOING", json.get("coordinator").get(0).get("state").stringValue(null));
     assertEquals("", test.err());
   }
 

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +29,8 @@ import org.logdiff.cli.FailingDisk.Fault;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Each read that a command makes fails in turn. The command then names the file, is not green, and
@@ -201,9 +201,9 @@ class UnreadableFileLawTest {
     Set<String> steps = new TreeSet<>();
     for (JsonNode action :
         new ObjectMapper().readTree(run.out).path("plan").findParents("effect")) {
-      if (action.path("effect").asText().equals("destroys")) {
+      if (action.path("effect").asString().equals("destroys")) {
         steps.add(
-            action.path("type").asText().replaceFirst("^rebuild.*", "rebuild")
+            action.path("type").asString().replaceFirst("^rebuild.*", "rebuild")
                 + " "
                 + action.path("broker"));
       }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.output.json.JsonTree;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The command on a real broker's files, which {@code tools/drill DIR usage-remedies} has captured
@@ -62,7 +62,7 @@ class UsageCommandTest {
         ids.removeIf(id -> !isDeep && id.equals("offset-map-full"));
         assertTrue(
             topic(usage, line.substring(0, line.indexOf('=')))
-                .findValuesAsText("id")
+                .findValuesAsString("id")
                 .containsAll(ids),
             line);
       }
@@ -118,7 +118,7 @@ class UsageCommandTest {
           at,
           "--config",
           SAMPLE.resolve("server.properties").toString());
-      String why = topic(json(), topic).findValue("why").asText();
+      String why = topic(json(), topic).findValue("why").asString();
       assertTrue(clean.out().contains(why), why + " is not in " + clean.out());
     }
   }
@@ -174,7 +174,8 @@ class UsageCommandTest {
     assertTrue(giving.contains("--describe >topic-settings.txt"), giving);
     assertTrue(giving.contains("${SERVER_PROPERTIES:?}"), giving);
     assertFalse(
-        usage.findValuesAsText("id").contains("records-not-needed"), usage.get("plan").toString());
+        usage.findValuesAsString("id").contains("records-not-needed"),
+        usage.get("plan").toString());
     assertFalse(
         action(usage, "make-room").orElseThrow().findValues("files").toString().contains(".log\""));
   }
@@ -220,14 +221,14 @@ class UsageCommandTest {
     JsonNode step = action(json("--make-room", config), "make-room").orElseThrow();
     for (JsonNode files : step.findValues("files")) {
       for (JsonNode file : files) {
-        Files.delete(broker.resolve(file.asText()));
+        Files.delete(broker.resolve(file.asString()));
       }
     }
     assertFalse(before.containsAll(startFindings(config)));
     String printf =
         step.findValues("commands").stream()
             .flatMap(JsonNode::valueStream)
-            .map(JsonNode::asText)
+            .map(JsonNode::asString)
             .filter(command -> command.startsWith("printf"))
             .findFirst()
             .orElseThrow();
@@ -254,7 +255,7 @@ class UsageCommandTest {
             .toArray(String[]::new));
     return JsonTree.read(test.out().getBytes(StandardCharsets.UTF_8))
         .get("brokers")
-        .findValuesAsText("fingerprint");
+        .findValuesAsString("fingerprint");
   }
 
   @Test
@@ -274,7 +275,7 @@ class UsageCommandTest {
       TestConsole test = TestConsole.pipe();
       Program.run(test.console, "usage", String.join(",", copies), "--make-room", "--json", "-");
       JsonNode usage = JsonTree.read(test.out().getBytes(StandardCharsets.UTF_8));
-      assertTrue(usage.findValuesAsText("id").contains("future-directory"), test.err());
+      assertTrue(usage.findValuesAsString("id").contains("future-directory"), test.err());
       assertEquals(
           logDirs.size() == 2,
           usage.get("plan").findValues("files").toString().contains("-future"));
@@ -288,7 +289,7 @@ class UsageCommandTest {
       assertTrue(run(3, "--deep", "--show-keys", form, "-").out().contains("key-1"), form);
     }
     JsonNode heaviest = topic(json("--deep", "-k"), "prices").findValue("heaviest");
-    assertEquals(List.of("50", "50", "50", "50"), heaviest.findValuesAsText("records"));
+    assertEquals(List.of("50", "50", "50", "50"), heaviest.findValuesAsString("records"));
   }
 
   @Test
@@ -374,7 +375,7 @@ class UsageCommandTest {
     return usage
         .get("topics")
         .valueStream()
-        .filter(topic -> topic.get("topic").asText().equals(name))
+        .filter(topic -> topic.get("topic").asString().equals(name))
         .findFirst()
         .orElseThrow();
   }
@@ -385,7 +386,7 @@ class UsageCommandTest {
         .get("steps")
         .valueStream()
         .map(step -> step.get("actions").get(0))
-        .filter(action -> action.get("type").asText().equals(type))
+        .filter(action -> action.get("type").asString().equals(type))
         .findFirst();
   }
 

@@ -3,8 +3,6 @@ package org.logdiff.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +21,8 @@ import org.logdiff.live.ClusterObserver;
 import org.logdiff.live.Observation;
 import org.logdiff.live.Scope;
 import org.logdiff.live.state.StateFile;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A mock of three brokers with the topic orders, and a state file for it. */
 public final class WatchedCluster implements AutoCloseable {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +18,7 @@ import org.logdiff.analysis.advice.plan.words.PlanWords;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /** A plan that starts a broker also deals with the partitions that the command did not examine. */
 class WholeBrokerPlanTest {
@@ -45,11 +45,11 @@ class WholeBrokerPlanTest {
     for (JsonNode step : report.at("/plan/steps")) {
       for (JsonNode action : step.path("actions")) {
         actions.add(
-            action.path("type").asText()
+            action.path("type").asString()
                 + " "
-                + action.path("nodeId").asText()
+                + action.path("nodeId").asString()
                 + " "
-                + action.path("targets").findValuesAsText("partition"));
+                + action.path("targets").findValuesAsString("partition"));
       }
     }
     return actions;
@@ -80,7 +80,7 @@ class WholeBrokerPlanTest {
       assertTrue(
           report
               .at("/plan/steps/0/title")
-              .asText()
+              .asString()
               .endsWith("a start would lose records of solo-0"));
       assertTrue(report.toString().contains("which deletes offsets 0 to 33"));
     }
@@ -98,11 +98,11 @@ class WholeBrokerPlanTest {
     Sample sample = withDamagedLonePartition("lost-tombstone-and-abort-zookeeper", "kafka2");
     String command =
         JsonRun.of(sample.directory()).path("plan").findParents("instructions").stream()
-            .filter(action -> action.path("type").asText().equals("save-copies"))
+            .filter(action -> action.path("type").asString().equals("save-copies"))
             .findFirst()
             .orElseThrow()
             .at("/instructions/0/commands/0")
-            .asText();
+            .asString();
     List<String> results = new ArrayList<>();
     for (Path logDir : List.of(sample.broker("kafka1"), sample.broker("kafka2"), folder)) {
       Path backup = Files.createTempDirectory(folder, "backup");
@@ -164,14 +164,14 @@ class WholeBrokerPlanTest {
         new String[] {
           "fleet", sample.directory().getParent().toString(), "-p", "foo-0", "--out", out.toString()
         });
-    String now = FleetCommandTest.rows(out).get(0).get("now").asText();
+    String now = FleetCommandTest.rows(out).get(0).get("now").asString();
 
     String titles =
         JsonRun.of(sample.directory(), "-p", "foo-0")
             .at("/plan/steps")
             .valueStream()
             .flatMap(step -> step.path("actions").valueStream())
-            .map(action -> PlanWords.asClause(action.get("title").asText()))
+            .map(action -> PlanWords.asClause(action.get("title").asString()))
             .collect(Collectors.joining("; "));
     assertTrue(now.contains("a start would lose records of solo-0"), now);
     assertEquals(titles.substring(0, now.length()), now);
@@ -215,7 +215,7 @@ class WholeBrokerPlanTest {
             folder.resolve("known"),
             JsonRun.of("start", sample.broker("kafka2"))
                 .path("brokers")
-                .findValuesAsText("fingerprint"));
+                .findValuesAsString("fingerprint"));
     assertFalse(
         JsonRun.of(sample.directory(), "-p", "foo-0", "--known", known)
             .path("plan")
@@ -248,7 +248,7 @@ class WholeBrokerPlanTest {
       for (JsonNode action :
           JsonRun.of(Samples.named(name).directory()).path("plan").findParents("instructions")) {
         if (List.of("start-broker", "rebuild-on-disk", "catch-up")
-            .contains(action.path("type").asText())) {
+            .contains(action.path("type").asString())) {
           assertTrue(
               action.findValues("commands").toString().contains("logdiff start"), action::toString);
           starts++;

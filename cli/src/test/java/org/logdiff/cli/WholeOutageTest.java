@@ -216,7 +216,7 @@ class WholeOutageTest {
         .shortened(3, 1)
         .offline(1, 3, 2);
     List<String> steps =
-        JsonRun.of(cluster.broker(1).getParent()).at("/plan/steps").findValuesAsText("type");
+        JsonRun.of(cluster.broker(1).getParent()).at("/plan/steps").findValuesAsString("type");
     assertEquals("simulate-all-starts", steps.get(steps.size() - 1), steps::toString);
   }
 

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.repair.Host.SERVER;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,6 +32,8 @@ import org.logdiff.cli.row.Escaped;
 import org.logdiff.repair.Host.Run;
 import org.logdiff.repair.ModelCluster.Answer;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Broker 2 has values that the others lack, and nothing proves why. The real program writes the
@@ -535,7 +535,7 @@ class DisputedValuesScriptTest {
         Files.writeString(
             tools.file("table"),
             "id,decision\n"
-                + new ObjectMapper().readTree(savedFile().toFile()).get("id").asText()
+                + new ObjectMapper().readTree(savedFile().toFile()).get("id").asString()
                 + ",delete\n");
     cluster.leaders.skipTo("shop-balances-changelog", store.endOffset());
     tools.environment.put("STATE_DIR", tools.file("other host").toString());
@@ -634,7 +634,7 @@ class DisputedValuesScriptTest {
     Map<String, String> values = new TreeMap<>();
     for (String line : Files.readAllLines(savedFile())) {
       JsonNode key = new ObjectMapper().readTree(line);
-      values.put(key.at("/key/text").asText(), key.at("/replicas/1/value/text").asText());
+      values.put(key.at("/key/text").asString(), key.at("/replicas/1/value/text").asString());
     }
     return values;
   }

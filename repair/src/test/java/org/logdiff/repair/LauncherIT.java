@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -42,6 +40,8 @@ import org.logdiff.cli.ShippedSamplesTest;
 import org.logdiff.cli.verify.PublishedSchema;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The launchers of both programs, started as users start them, from the distribution archive. */
 @Tag(Effort.SLOW)
@@ -148,10 +148,10 @@ class LauncherIT {
     String notice = Files.readString(distribution.resolve("NOTICE"));
     for (JsonNode library :
         new ObjectMapper().readTree(built(".cdx.json").toFile()).get("components")) {
-      String name = library.get("name").asText();
+      String name = library.get("name").asString();
       billed.add(
           name
-              + (name.equals("logdiff-cli") ? "" : "-" + library.get("version").asText())
+              + (name.equals("logdiff-cli") ? "" : "-" + library.get("version").asString())
               + ".jar");
       assertTrue(
           name.startsWith("logdiff-") || notice.contains(name.replaceAll("^jline-.*", "jline")),

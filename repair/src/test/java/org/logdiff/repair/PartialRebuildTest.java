@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,6 +33,8 @@ import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.Reports;
 import org.logdiff.cli.output.json.PlanJson;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Broker 2 is rebuilt in parts: in batches, and without the partitions of a stopped broker. */
 class PartialRebuildTest {

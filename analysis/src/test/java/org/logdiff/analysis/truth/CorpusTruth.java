@@ -1,7 +1,5 @@
 package org.logdiff.analysis.truth;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The truth of a case of the corpus, whose {@code truth.json} names kinds of divergence, records
@@ -33,8 +33,8 @@ final class CorpusTruth {
 
   List<ExpectedFinding> findings() {
     List<ExpectedFinding> findings = new ArrayList<>();
-    truth.required("kinds").forEach(kind -> add(findings, kind.asText()));
-    if (truth.required("verdict").asText().equals("healthy") != findings.isEmpty()) {
+    truth.required("kinds").forEach(kind -> add(findings, kind.asString()));
+    if (truth.required("verdict").asString().equals("healthy") != findings.isEmpty()) {
       throw new IllegalArgumentException("verdict and kinds do not fit: " + truth);
     }
     return findings;
@@ -59,7 +59,7 @@ final class CorpusTruth {
   private ExpectedFinding tombstone(String key) {
     long offset = -1;
     for (JsonNode record : truth.required("produced")) {
-      if (record.required("key").asText().equals(key) && record.required("value").isNull()) {
+      if (record.required("key").asString().equals(key) && record.required("value").isNull()) {
         offset = record.required("offset").asLong();
       }
     }
@@ -70,7 +70,7 @@ final class CorpusTruth {
     List<String> deleted = new ArrayList<>();
     for (JsonNode record : truth.required("produced")) {
       if (record.required("value").isNull()) {
-        deleted.add(record.required("key").asText());
+        deleted.add(record.required("key").asString());
       }
     }
     if (deleted.size() != 1) {

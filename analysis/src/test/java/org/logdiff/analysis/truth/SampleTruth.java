@@ -1,12 +1,12 @@
 package org.logdiff.analysis.truth;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The findings that {@code truth.json} of a sample names. */
 final class SampleTruth {
@@ -24,7 +24,7 @@ final class SampleTruth {
   }
 
   private List<ExpectedFinding> findings() {
-    boolean isHealthy = truth.path("verdict").asText().equals("healthy");
+    boolean isHealthy = truth.path("verdict").asString().equals("healthy");
     List<ExpectedFinding> findings = new ArrayList<>();
     truth.path("findings").forEach(finding -> findings.add(finding(finding)));
     if (isHealthy != findings.isEmpty()) {
@@ -34,16 +34,16 @@ final class SampleTruth {
   }
 
   private ExpectedFinding finding(JsonNode finding) {
-    String kind = finding.required("kind").asText();
+    String kind = finding.required("kind").asString();
     boolean isConflict = CONFLICTS.contains(kind);
     return new ExpectedFinding(
-        finding.required("partition").asText(),
+        finding.required("partition").asString(),
         kind,
         finding.required("broker").asInt() < 0
             ? null
             : "kafka" + finding.required("broker").asInt(),
         finding.required(isConflict ? "firstOffset" : "offset").asLong(),
-        finding.has("key") ? finding.get("key").asText() : null,
+        finding.has("key") ? finding.get("key").asString() : null,
         isConflict || finding.has("key") ? null : producerId(finding));
   }
 

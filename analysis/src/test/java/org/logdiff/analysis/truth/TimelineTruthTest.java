@@ -3,8 +3,6 @@ package org.logdiff.analysis.truth;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -28,6 +26,8 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** When things happened, as findings tell it, against what Kafka's dump tool printed. */
 @Tag(Effort.SLOW)
@@ -99,9 +99,9 @@ class TimelineTruthTest {
   private static long tombstoneMs(JsonNode produced, Finding finding) {
     for (JsonNode record : produced) {
       long offset = record.path("offset").asLong();
-      if (record.path("partition").asText().equals("foo-0")
+      if (record.path("partition").asString().equals("foo-0")
           && record.path("value").isNull()
-          && Bytes.ofUtf8(record.path("key").asText()).equals(finding.key().bytes())
+          && Bytes.ofUtf8(record.path("key").asString()).equals(finding.key().bytes())
           && finding.candidateOffsets().stream().anyMatch(range -> range.contains(offset))) {
         return record.path("timestampMs").asLong();
       }

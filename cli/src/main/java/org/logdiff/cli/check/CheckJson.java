@@ -39,12 +39,16 @@ public record CheckJson(
     return new CheckJson(
         SCHEMA,
         tool,
-        report.level().name().toLowerCase(Locale.ROOT),
-        report.logDirs().stream().map(each -> LogDirJson.of(each, remedies)).toList(),
-        report.partitions().stream().map(each -> CheckedPartitionJson.of(each, remedies)).toList(),
-        PlanJson.of(result.plan(), NO_KEYS, inputs),
+        /* level= */ report.level().name().toLowerCase(Locale.ROOT),
+        /* logDirs= */ report.logDirs().stream()
+            .map(each -> LogDirJson.of(each, remedies))
+            .toList(),
+        /* partitions= */ report.partitions().stream()
+            .map(each -> CheckedPartitionJson.of(each, remedies))
+            .toList(),
+        /* plan= */ PlanJson.of(result.plan(), NO_KEYS, inputs),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList());
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList());
   }
 
   /** The files of a log dir that belong to no partition. */
@@ -52,8 +56,10 @@ public record CheckJson(
     static LogDirJson of(CheckedLogDir logDir, Remedies remedies) {
       return new LogDirJson(
           logDir.name(),
-          logDir.path().toString(),
-          logDir.findings().stream().map(f -> FindingJson.of(f, remedies.of(f), NO_KEYS)).toList());
+          /* path= */ logDir.path().toString(),
+          /* findings= */ logDir.findings().stream()
+              .map(f -> FindingJson.of(f, remedies.of(f), NO_KEYS))
+              .toList());
     }
   }
 
@@ -69,12 +75,14 @@ public record CheckJson(
       return new CheckedPartitionJson(
           checked.partition(),
           checked.topicId(),
-          Optional.ofNullable(checked.replica())
+          /* replica= */ Optional.ofNullable(checked.replica())
               .map(replica -> ReplicaJson.of(replica, Optional.empty()))
               .orElse(null),
-          checked.findings().stream().map(f -> FindingJson.of(f, remedies.of(f), NO_KEYS)).toList(),
+          /* findings= */ checked.findings().stream()
+              .map(f -> FindingJson.of(f, remedies.of(f), NO_KEYS))
+              .toList(),
           checked.findingsNotListed(),
-          checked.notExamined().stream().map(NotExaminedJson::of).toList());
+          /* notExamined= */ checked.notExamined().stream().map(NotExaminedJson::of).toList());
     }
   }
 }

@@ -30,17 +30,17 @@ record CleanersJson(
   static CleanersJson of(
       CleanerTable table, ComparisonReport report, List<NotExamined> notes, ToolJson tool) {
     return new CleanersJson(
-        "logdiff-cleaners/1",
+        /* schema= */ "logdiff-cleaners/1",
         tool,
         table.partition(),
-        Names.hyphenated(report.verdict()),
+        /* verdict= */ Names.hyphenated(report.verdict()),
         table.atMs(),
         table.isPassSupposed(),
-        table.columns().stream().map(CleanerJson::of).toList(),
-        table.sections().stream().map(SectionJson::of).toList(),
-        table.hasMoreLosses(),
+        /* replicas= */ table.columns().stream().map(CleanerJson::of).toList(),
+        /* sections= */ table.sections().stream().map(SectionJson::of).toList(),
+        /* moreLosses= */ table.hasMoreLosses(),
         report.failures(),
-        notes.stream().map(NotExaminedJson::of).toList());
+        /* notExamined= */ notes.stream().map(NotExaminedJson::of).toList());
   }
 
   record CleanerJson(
@@ -56,15 +56,15 @@ record CleanersJson(
       Long stalledSinceMs) {
     static CleanerJson of(Column column) {
       return new CleanerJson(
-          column.replica(),
-          Names.hyphenated(column.nextPass()),
+          /* name= */ column.replica(),
+          /* nextPass= */ Names.hyphenated(column.nextPass()),
           column.logStartOffset(),
           column.logEndOffset(),
           column.lastStableOffset(),
           column.deleteRetentionMs(),
-          column.hasRetention(),
+          /* retention= */ column.hasRetention(),
           column.assumedSettings(),
-          column.missingEvidence().stream().map(Names::hyphenated).toList(),
+          /* missingEvidence= */ column.missingEvidence().stream().map(Names::hyphenated).toList(),
           column.stalledSinceMs());
     }
   }
@@ -77,11 +77,11 @@ record CleanersJson(
       boolean moreRecords) {
     static SectionJson of(Section section) {
       return new SectionJson(
-          section.loss().map(loss -> loss.kind().id()).orElse(null),
-          section.loss().map(Finding::fingerprint).orElse(null),
-          section.hasOtherCauses(),
-          section.rows().stream().map(RowJson::of).toList(),
-          section.hasMoreRecords());
+          /* finding= */ section.loss().map(loss -> loss.kind().id()).orElse(null),
+          /* fingerprint= */ section.loss().map(Finding::fingerprint).orElse(null),
+          /* otherCauses= */ section.hasOtherCauses(),
+          /* rows= */ section.rows().stream().map(RowJson::of).toList(),
+          /* moreRecords= */ section.hasMoreRecords());
     }
   }
 
@@ -94,12 +94,12 @@ record CleanersJson(
       List<CellJson> cells) {
     static RowJson of(Row row) {
       return new RowJson(
-          row.offsets() == null ? null : row.offsets().first(),
-          row.offsets() == null ? null : row.offsets().last(),
-          Names.hyphenated(row.type()),
-          row.isLostRecord(),
+          /* firstOffset= */ row.offsets() == null ? null : row.offsets().first(),
+          /* lastOffset= */ row.offsets() == null ? null : row.offsets().last(),
+          /* type= */ Names.hyphenated(row.type()),
+          /* lost= */ row.isLostRecord(),
           row.isOffsetInferred(),
-          row.cells().stream().map(CellJson::of).toList());
+          /* cells= */ row.cells().stream().map(CellJson::of).toList());
     }
   }
 
@@ -113,7 +113,7 @@ record CleanersJson(
       boolean expired) {
     static CellJson of(OffsetRuling cell) {
       return new CellJson(
-          Names.hyphenated(cell.fate()),
+          /* fate= */ Names.hyphenated(cell.fate()),
           cell.fate().isInferred(),
           cell.causeOffset(),
           cell.markerOffset(),

@@ -50,23 +50,25 @@ public record CleaningJson(
     return new CleaningJson(
         SCHEMA,
         tool,
-        report.partition().orElse(null),
-        report.replica().map(CleanedReplicaJson::of).orElse(null),
+        /* partition= */ report.partition().orElse(null),
+        /* replica= */ report.replica().map(CleanedReplicaJson::of).orElse(null),
         report.atMs(),
-        report.profile().id(),
-        report.config().stream().map(ConfigJson::of).toList(),
-        report.passes().stream().map(PassJson::of).toList(),
-        report.listed().stream().map(BatchJson::of).toList(),
-        report.notListed(),
-        report.explanation().map(ExplanationJson::of).orElse(null),
+        /* profile= */ report.profile().id(),
+        /* config= */ report.config().stream().map(ConfigJson::of).toList(),
+        /* passes= */ report.passes().stream().map(PassJson::of).toList(),
+        /* batches= */ report.listed().stream().map(BatchJson::of).toList(),
+        /* recordsNotListed= */ report.notListed(),
+        /* explanation= */ report.explanation().map(ExplanationJson::of).orElse(null),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList(),
-        report.obstacles().stream()
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        /* obstacles= */ report.obstacles().stream()
             .map(each -> new ObstacleJson(each.id(), each.bytes(), each.why(), each.outlook()))
             .toList(),
         report.isProfileKnown(),
-        report.expiredBelowOffset().isPresent() ? report.expiredBelowOffset().getAsLong() : null,
-        report.returningKeys().map(ReturningKeysJson::of).orElse(null));
+        /* expiredBelowOffset= */ report.expiredBelowOffset().isPresent()
+            ? report.expiredBelowOffset().getAsLong()
+            : null,
+        /* returningKeys= */ report.returningKeys().map(ReturningKeysJson::of).orElse(null));
   }
 
   /** The deleted keys that come back. */
@@ -74,9 +76,11 @@ public record CleaningJson(
     static ReturningKeysJson of(ReturningKeys keys) {
       return new ReturningKeysJson(
           keys.count(),
-          keys.skipped(),
-          keys.listed().stream()
-              .map(key -> new TombstoneJson(key.offset(), Names.orNull(key.deleteHorizonMs())))
+          /* skippedBySimulation= */ keys.skipped(),
+          /* tombstones= */ keys.listed().stream()
+              .map(key ->
+                  new TombstoneJson(
+                      key.offset(), /* deleteHorizonMs= */ Names.orNull(key.deleteHorizonMs())))
               .toList());
     }
   }
@@ -101,16 +105,16 @@ public record CleaningJson(
     static CleanedReplicaJson of(CleaningReport.CleanedReplica replica) {
       return new CleanedReplicaJson(
           replica.name(),
-          replica.directory().toString(),
-          replica.nodeId().orElse(null),
+          /* directory= */ replica.directory().toString(),
+          /* nodeId= */ replica.nodeId().orElse(null),
           replica.logStartOffset(),
           replica.logEndOffset(),
           replica.lastStableOffset(),
-          replica.checkpoint().orElse(null),
+          /* cleanerCheckpoint= */ replica.checkpoint().orElse(null),
           replica.segments(),
           replica.bytes(),
           replica.activeProducers(),
-          Names.orNull(replica.remoteStartOffset()));
+          /* remoteStartOffset= */ Names.orNull(replica.remoteStartOffset()));
     }
   }
 
@@ -119,11 +123,11 @@ public record CleaningJson(
       String name, String value, String origin, String setAs, boolean assumed, String from) {
     static ConfigJson of(ConfigValue value) {
       return new ConfigJson(
-          value.key().kafkaName(),
-          value.text(),
-          Names.hyphenated(value.origin()),
+          /* name= */ value.key().kafkaName(),
+          /* value= */ value.text(),
+          /* origin= */ Names.hyphenated(value.origin()),
           value.setAs(),
-          !value.isKnown(),
+          /* assumed= */ !value.isKnown(),
           value.from());
     }
   }
@@ -149,11 +153,11 @@ public record CleaningJson(
     static PassJson of(PassResult pass) {
       CleaningRange range = pass.range();
       return new PassJson(
-          Names.hyphenated(range.choice()),
+          /* choice= */ Names.hyphenated(range.choice()),
           range.firstDirtyOffset(),
-          Names.hyphenated(range.dirtyFrom()),
+          /* firstDirtyFrom= */ Names.hyphenated(range.dirtyFrom()),
           range.stopOffset(),
-          Names.hyphenated(range.stop()),
+          /* stop= */ Names.hyphenated(range.stop()),
           range.firstUncleanableOffset(),
           range.cleanBytes(),
           range.dirtyBytes(),
@@ -163,8 +167,8 @@ public record CleaningJson(
           pass.keysPerPass(),
           pass.isMapFull(),
           pass.cleanedTo(),
-          pass.groups().stream().map(GroupJson::of).toList(),
-          pass.obstacle().orElse(null));
+          /* groups= */ pass.groups().stream().map(GroupJson::of).toList(),
+          /* obstacle= */ pass.obstacle().orElse(null));
     }
   }
 
@@ -179,11 +183,11 @@ public record CleaningJson(
     static GroupJson of(PassResult.Group group) {
       return new GroupJson(
           group.baseOffset(),
-          group.after().sizeBytes(),
-          group.after().offsetIndexEntries(),
+          /* bytes= */ group.after().sizeBytes(),
+          /* indexEntries= */ group.after().offsetIndexEntries(),
           group.after().timeIndexEntries(),
-          group.after().transactionIndexEntries(),
-          group.segments().stream().map(SegmentJson::of).toList());
+          /* txnIndexEntries= */ group.after().transactionIndexEntries(),
+          /* segments= */ group.segments().stream().map(SegmentJson::of).toList());
     }
   }
 
@@ -200,7 +204,11 @@ public record CleaningJson(
       Map<String, Long> records = new TreeMap<>();
       totals.records().forEach((row, count) -> records.put(Names.hyphenated(row), count));
       return new SegmentJson(
-          totals.baseOffset(), totals.sizeBytes(), batches, records, totals.horizonsSet());
+          totals.baseOffset(),
+          /* bytes= */ totals.sizeBytes(),
+          batches,
+          records,
+          totals.horizonsSet());
     }
   }
 
@@ -220,17 +228,19 @@ public record CleaningJson(
     static BatchJson of(ListedBatch batch) {
       BatchDecision decision = batch.decision();
       return new BatchJson(
-          decision.segmentBaseOffset(),
+          /* segment= */ decision.segmentBaseOffset(),
           decision.position(),
           decision.header().baseOffset(),
           decision.header().lastOffset(),
-          Character.toString(decision.row().letter()),
-          Names.hyphenated(decision.keptFor()),
-          Names.hyphenated(decision.fate()),
-          decision.deleteHorizonMs().isPresent() ? decision.deleteHorizonMs().getAsLong() : null,
-          batch.records().stream().map(RecordJson::of).toList(),
+          /* rule= */ Character.toString(decision.row().letter()),
+          /* keptFor= */ Names.hyphenated(decision.keptFor()),
+          /* fate= */ Names.hyphenated(decision.fate()),
+          /* deleteHorizonMs= */ decision.deleteHorizonMs().isPresent()
+              ? decision.deleteHorizonMs().getAsLong()
+              : null,
+          /* records= */ batch.records().stream().map(RecordJson::of).toList(),
           decision.header().isControl(),
-          Names.orNull(decision.header().deleteHorizonMs()));
+          /* storedDeleteHorizonMs= */ Names.orNull(decision.header().deleteHorizonMs()));
     }
   }
 
@@ -239,10 +249,10 @@ public record CleaningJson(
     static RecordJson of(ListedBatch.ListedRecord record) {
       return new RecordJson(
           record.offset(),
-          Character.toString(record.row().letter()),
-          record.row().keeps(),
-          Names.hyphenated(record.row()),
-          record.latestOffset() < 0 ? null : record.latestOffset());
+          /* rule= */ Character.toString(record.row().letter()),
+          /* kept= */ record.row().keeps(),
+          /* reason= */ Names.hyphenated(record.row()),
+          /* latestOffset= */ record.latestOffset() < 0 ? null : record.latestOffset());
     }
   }
 
@@ -264,21 +274,25 @@ public record CleaningJson(
       return new ExplanationJson(
           explanation.offset(),
           explanation.isByFullPass(),
-          Names.hyphenated(explanation.where()),
-          explanation.place().map(place -> Names.hyphenated(place.content())).orElse(null),
-          gap.map(OffsetPlace::missingFrom).orElse(null),
-          gap.map(OffsetPlace::missingTo).orElse(null),
-          explanation.holder().map(BatchJson::of).orElse(null),
-          explanation.isByFullPass() ? null : explanation.passNumber(),
-          PassJson.of(explanation.pass()),
-          explanation
+          /* where= */ Names.hyphenated(explanation.where()),
+          /* content= */ explanation
+              .place()
+              .map(place -> Names.hyphenated(place.content()))
+              .orElse(null),
+          /* missingFrom= */ gap.map(OffsetPlace::missingFrom).orElse(null),
+          /* missingTo= */ gap.map(OffsetPlace::missingTo).orElse(null),
+          /* batch= */ explanation.holder().map(BatchJson::of).orElse(null),
+          /* passNumber= */ explanation.isByFullPass() ? null : explanation.passNumber(),
+          /* pass= */ PassJson.of(explanation.pass()),
+          /* header= */ explanation
               .place()
               .flatMap(OffsetPlace::batch)
               .map(header -> HeaderJson.of(header, header.isControl()))
               .orElse(null),
-          explanation.abortedAround().stream()
-              .map(
-                  each -> new AbortedJson(each.producerId(), each.firstOffset(), each.lastOffset()))
+          /* abortedAround= */ explanation.abortedAround().stream()
+              .map(each ->
+                  new AbortedJson(
+                      each.producerId(), each.firstOffset(), /* markerOffset= */ each.lastOffset()))
               .toList());
     }
   }

@@ -170,15 +170,15 @@ public record ReportRecipe(
             .anyMatch(partition -> partition.background().premises().question() != null);
     List<List<Path>> brokers = Intake.of(view, request.directories()).brokers();
     return new RequestJson(
-        brokers.stream()
+        /* nodeIds= */ brokers.stream()
             .flatMap(broker -> nodeIdOf(view, broker).stream())
             .distinct()
             .sorted()
             .toList(),
-        partitionDirectoriesIn(view, brokers),
-        options.stream().map(redaction::ofOption).toList(),
-        fingerprints.sorted().toList(),
-        hasQuestion ? request.statement().commandLine() : List.of());
+        /* partitionDirectories= */ partitionDirectoriesIn(view, brokers),
+        /* options= */ options.stream().map(redaction::ofOption).toList(),
+        /* known= */ fingerprints.sorted().toList(),
+        /* commandLine= */ hasQuestion ? request.statement().commandLine() : List.of());
   }
 
   /** The same holds for the fingerprints of earlier releases, so the present ones replace them. */

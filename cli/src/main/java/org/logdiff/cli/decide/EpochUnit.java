@@ -1,10 +1,10 @@
 package org.logdiff.cli.decide;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a number counts since 1970, if a list has dates for it and no schema names its type, as with
@@ -27,7 +27,7 @@ enum EpochUnit {
 
   /** Goes by the median, because some rows may have a date such as 9999-12-31. */
   static EpochUnit of(Stream<JsonNode> numbers) {
-    double[] sorted = numbers.mapToDouble(each -> Math.abs(each.asDouble())).sorted().toArray();
+    double[] sorted = numbers.mapToDouble(each -> Math.abs(each.asDouble(0))).sorted().toArray();
     double median = sorted[sorted.length / 2];
     return Stream.of(values()).filter(each -> median <= each.largest).findFirst().orElse(NANOS);
   }

@@ -1,6 +1,5 @@
 package org.logdiff.cli.decide;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** How the values of a key's field are compared with the cells of an export. */
 enum FieldType {
@@ -41,10 +41,10 @@ enum FieldType {
       return NUMBER;
     } else if (value.isBoolean()) {
       return BOOLEAN;
-    } else if (MOMENT.read(value.asText()).isPresent()) {
+    } else if (MOMENT.read(value.asString("")).isPresent()) {
       return MOMENT;
     }
-    return TIME_OF_DAY.read(value.asText()).isPresent() ? TIME_OF_DAY : TEXT;
+    return TIME_OF_DAY.read(value.asString("")).isPresent() ? TIME_OF_DAY : TEXT;
   }
 
   /** The one spelling of a value; empty if the text is not of this type. */

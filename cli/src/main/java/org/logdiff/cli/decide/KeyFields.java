@@ -1,7 +1,5 @@
 package org.logdiff.cli.decide;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -10,6 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.cli.output.csv.Cells;
 import org.logdiff.cli.output.decode.ConnectJson;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The fields of a structured key, in their order. A nested field has a name such as {@code
@@ -59,16 +59,16 @@ public record KeyFields(Map<String, JsonNode> byName) {
   /** Debezium's VariableScaleDecimal, confluent.type.Decimal and google.type.Date are structs. */
   private static JsonNode asOneValue(JsonNode node) {
     if (node.path("scale").isInt() && node.size() == (node.has("precision") ? 3 : 2)) {
-      return ConnectJson.decimal(node.path("value"), node.get("scale").asInt()).orElse(node);
+      return ConnectJson.decimal(node.path("value"), node.get("scale").asInt(0)).orElse(node);
     } else if (node.size() == 3
         && Stream.of("year", "month", "day").allMatch(part -> node.path(part).isInt())) {
-      return JsonNodeFactory.instance.textNode(
+      return JsonNodeFactory.instance.stringNode(
           String.format(
               Locale.ROOT,
               "%04d-%02d-%02d",
-              node.get("year").asInt(),
-              node.get("month").asInt(),
-              node.get("day").asInt()));
+              node.get("year").asInt(0),
+              node.get("month").asInt(0),
+              node.get("day").asInt(0)));
     }
     return node;
   }
@@ -82,7 +82,7 @@ public record KeyFields(Map<String, JsonNode> byName) {
         && Math.abs((long) value.decimalValue().scale()) <= LARGEST_SCALE) {
       return value.decimalValue().toPlainString();
     }
-    return value.isValueNode() ? value.asText() : value.toString();
+    return value.isValueNode() ? value.asString("") : value.toString();
   }
 
   /** A spreadsheet converts a number or a date as it does in the export, so a lookup finds it. */

@@ -1,11 +1,5 @@
 package org.logdiff.cli.decide;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,16 +20,21 @@ import org.logdiff.cli.row.Message;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.batch.RecordHeader;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the file of {@code --disputed-keys}, of this release or an earlier one, line by line. */
 public final class SavedFile implements SavedKeys {
   private static final ObjectMapper JSON =
-      new ObjectMapper(
-              JsonFactory.builder()
-                  .streamReadConstraints(
-                      StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
-                  .build())
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+      new JsonMapper(
+          JsonFactory.builder()
+              .streamReadConstraints(
+                  StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+              .build());
 
   private final TextFile file;
   private final int size;
@@ -92,7 +91,7 @@ public final class SavedFile implements SavedKeys {
             path(), lineNumber, "no replica has a value of this key, so the value was not saved.");
       }
       return key;
-    } catch (JsonProcessingException | IllegalArgumentException e) {
+    } catch (JacksonException | IllegalArgumentException e) {
       throw new BadInput(
           path(),
           lineNumber,
@@ -106,7 +105,7 @@ public final class SavedFile implements SavedKeys {
       versions.add(version(replica, replica, false));
       replica.path("open").forEach(open -> versions.add(version(replica, open, true)));
     }
-    String topic = line.required("topic").asText();
+    String topic = line.required("topic").asString("");
     if (!TopicPartition.isLegalTopic(topic) || !line.path("partition").isInt()) {
       throw new IllegalArgumentException("no partition");
     }
@@ -115,8 +114,8 @@ public final class SavedFile implements SavedKeys {
     return new SavedKey(
         number,
         topic,
-        line.get("partition").asInt(),
-        line.path("topicId").textValue(),
+        line.get("partition").asInt(0),
+        line.path("topicId").stringValue(null),
         key,
         readable(line.path("decodedKey"), line.get("key")),
         line.path("endOffset").asLong(Long.MAX_VALUE),
@@ -124,8 +123,8 @@ public final class SavedFile implements SavedKeys {
         proposal.isObject()
             ? OptionalLong.of(proposal.required("offset").asLong(SavedKey.NONE))
             : OptionalLong.empty(),
-        proposal.path("proven").asBoolean(),
-        proposal.path("stated").asBoolean());
+        proposal.path("proven").asBoolean(false),
+        proposal.path("stated").asBoolean(false));
   }
 
   private static Version version(JsonNode replica, JsonNode record, boolean isOpen) {
@@ -135,7 +134,7 @@ public final class SavedFile implements SavedKeys {
     }
     Optional<Bytes> value = valueOf(record);
     return new Version(
-        replica.required("replica").asText(),
+        replica.required("replica").asString(""),
         replica.path("nodeId").asInt(SavedKey.NONE),
         isOpen,
         record.required("offset").asLong(SavedKey.NONE),
@@ -143,7 +142,7 @@ public final class SavedFile implements SavedKeys {
         value,
         value.isEmpty() ? "" : readable(record.path("decodedValue"), record.get("value")),
         record.has("headers") ? Optional.of(headers) : Optional.empty(),
-        Optional.ofNullable(record.get("outdated")).map(JsonNode::asBoolean));
+        Optional.ofNullable(record.get("outdated")).map(each -> each.asBoolean(false)));
   }
 
   private static Optional<Bytes> valueOf(JsonNode owner) {
@@ -153,17 +152,17 @@ public final class SavedFile implements SavedKeys {
   }
 
   private static Bytes bytes(JsonNode node) {
-    return node.path("text").isTextual()
-        ? Bytes.ofUtf8(node.get("text").textValue())
-        : Bytes.copyOf(Base64.getDecoder().decode(node.required("base64").asText()));
+    return node.path("text").isString()
+        ? Bytes.ofUtf8(node.get("text").stringValue(null))
+        : Bytes.copyOf(Base64.getDecoder().decode(node.required("base64").asString("")));
   }
 
   private static String readable(JsonNode decoded, JsonNode stored) {
-    if (decoded.isTextual()) {
-      return decoded.textValue();
+    if (decoded.isString()) {
+      return decoded.stringValue(null);
     }
     return stored.has("text")
-        ? ConnectJson.withoutSchema(stored.get("text").asText())
+        ? ConnectJson.withoutSchema(stored.get("text").asString(""))
         : Escaped.of(bytes(stored).toArray());
   }
 }

@@ -1,10 +1,5 @@
 package org.logdiff.cli.decide;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -15,6 +10,12 @@ import org.logdiff.cli.output.decode.ConnectJson;
 import org.logdiff.cli.output.decode.ReadableKeys;
 import org.logdiff.cli.row.Escaped;
 import org.logdiff.format.Bytes;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** How a list may spell the keys of a topic. */
 enum Spelling {
@@ -33,11 +34,12 @@ enum Spelling {
   ESCAPED;
 
   private static final ObjectMapper MAPPER =
-      new ObjectMapper()
+      JsonMapper.builderWithJackson2Defaults()
           .enable(
               DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
               DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .configure(JsonNodeFeature.WRITE_PROPERTIES_SORTED, true);
+          .configure(JsonNodeFeature.WRITE_PROPERTIES_SORTED, true)
+          .build();
   private static final Pattern BESIDE_DIGITS = Pattern.compile("^[0\\\\]x|-");
 
   /** Empty if the key cannot be spelled in this way. */
@@ -79,26 +81,21 @@ enum Spelling {
     try {
       JsonNode tree = MAPPER.readTree(text);
       return Optional.of(ConnectJson.isEnvelope(tree) ? tree.get("payload") : tree);
-    } catch (JsonProcessingException | NumberFormatException e) {
+    } catch (JacksonException | NumberFormatException e) {
       return Optional.empty();
     }
   }
 
   private static Optional<String> canonical(String text) {
-    Optional<JsonNode> tree = payload(text);
-    try {
-      return tree.isEmpty() ? Optional.empty() : Optional.of(MAPPER.writeValueAsString(tree.get()));
-    } catch (JsonProcessingException e) {
-      return Optional.empty();
-    }
+    return payload(text).map(MAPPER::writeValueAsString);
   }
 
   private static Optional<String> onlyField(JsonNode node) {
-    if (node.isContainerNode()) {
+    if (node.isContainer()) {
       return node.size() == 1 ? onlyField(node.iterator().next()) : Optional.empty();
     }
-    return node.isTextual() || node.isIntegralNumber()
-        ? Optional.of(node.asText())
+    return node.isString() || node.isIntegralNumber()
+        ? Optional.of(node.asString(""))
         : Optional.empty();
   }
 

@@ -10,7 +10,8 @@ public record FindingPagesJson(String schema, ToolJson tool, List<PageJson> page
   private static final String SCHEMA = "logdiff-pages/1";
 
   public static FindingPagesJson of(List<FindingPage> pages, ToolJson tool) {
-    return new FindingPagesJson(SCHEMA, tool, pages.stream().map(PageJson::of).toList());
+    return new FindingPagesJson(
+        SCHEMA, tool, /* pages= */ pages.stream().map(PageJson::of).toList());
   }
 
   /**
@@ -20,7 +21,8 @@ public record FindingPagesJson(String schema, ToolJson tool, List<PageJson> page
    */
   record PageJson(String id, String severity, String markdown) {
     static PageJson of(FindingPage page) {
-      return new PageJson(page.kind().id(), Names.of(page.kind().severity()), page.markdown());
+      return new PageJson(
+          page.kind().id(), /* severity= */ Names.of(page.kind().severity()), page.markdown());
     }
   }
 }

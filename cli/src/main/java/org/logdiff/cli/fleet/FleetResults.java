@@ -1,9 +1,5 @@
 package org.logdiff.cli.fleet;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,13 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.logdiff.analysis.report.NotExamined;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Keeps the plan and each bundle's result, and joins them to a file of rows for each cluster. */
 public final class FleetResults {
   public static final String SUMMARY = "summary.txt";
   private static final String PLAN = "work/plan.json";
   private static final ObjectMapper JSON =
-      JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+      JsonMapper.builderWithJackson2Defaults().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
   private final ResultFiles files;
 
@@ -122,7 +122,7 @@ public final class FleetResults {
       return json.isEmpty()
           ? Optional.empty()
           : Optional.ofNullable(JSON.readValue(json.get(), type));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return Optional.empty(); // torn by a crash: the work is done again
     }
   }

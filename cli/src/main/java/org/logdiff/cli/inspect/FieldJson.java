@@ -14,6 +14,8 @@ record FieldJson(String field, int position, String hex) {
 
   private static FieldJson of(FieldBytes field) {
     return new FieldJson(
-        field.name(), field.position(), HexFormat.of().formatHex(field.bytes().toArray()));
+        /* field= */ field.name(),
+        field.position(),
+        /* hex= */ HexFormat.of().formatHex(field.bytes().toArray()));
   }
 }

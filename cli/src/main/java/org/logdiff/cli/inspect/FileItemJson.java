@@ -22,10 +22,10 @@ final class FileItemJson {
   record DirectoryJson(String type, String file, String partition, String state) {
     static DirectoryJson of(Item.DirectoryStart item) {
       return new DirectoryJson(
-          "directory",
-          item.file().toString(),
-          item.partition().orElse(null),
-          item.state().orElse(null));
+          /* type= */ "directory",
+          /* file= */ item.file().toString(),
+          /* partition= */ item.partition().orElse(null),
+          /* state= */ item.state().orElse(null));
     }
   }
 
@@ -39,17 +39,22 @@ final class FileItemJson {
       @JsonProperty("isRecognisedByContent") boolean isRecognisedByContent) {
     static FileJson of(Item.FileStart item) {
       return new FileJson(
-          "file",
-          item.file().toString(),
-          item.kind().words(),
-          item.sizeBytes(),
-          boxed(item.baseOffset()),
-          item.isByContent());
+          /* type= */ "file",
+          /* file= */ item.file().toString(),
+          /* kind= */ item.kind().words(),
+          /* size= */ item.sizeBytes(),
+          /* baseOffset= */ boxed(item.baseOffset()),
+          /* isRecognisedByContent= */ item.isByContent());
     }
 
     static FileJson of(Item.Listed item) {
       return new FileJson(
-          "listedFile", item.file().toString(), item.kind().words(), item.sizeBytes(), null, false);
+          /* type= */ "listedFile",
+          /* file= */ item.file().toString(),
+          /* kind= */ item.kind().words(),
+          /* size= */ item.sizeBytes(),
+          /* baseOffset= */ null,
+          /* isRecognisedByContent= */ false);
     }
   }
 
@@ -57,11 +62,11 @@ final class FileItemJson {
   record PartitionJson(String type, String file, String partition, int segments, long size) {
     static PartitionJson of(Item.ListedPartition item) {
       return new PartitionJson(
-          "listedPartition",
-          item.file().toString(),
+          /* type= */ "listedPartition",
+          /* file= */ item.file().toString(),
           item.partition(),
           item.segments(),
-          item.sizeBytes());
+          /* size= */ item.sizeBytes());
     }
   }
 
@@ -76,13 +81,13 @@ final class FileItemJson {
       @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
     static OffsetEntryJson of(Item.OffsetEntry item) {
       return new OffsetEntryJson(
-          "offsetIndexEntry",
-          item.file().toString(),
-          item.position(),
+          /* type= */ "offsetIndexEntry",
+          /* file= */ item.file().toString(),
+          /* entryPosition= */ item.position(),
           item.relativeOffset(),
-          boxed(item.offset()),
-          item.logPosition(),
-          FieldJson.of(item.layout()));
+          /* offset= */ boxed(item.offset()),
+          /* position= */ item.logPosition(),
+          /* fields= */ FieldJson.of(item.layout()));
     }
   }
 
@@ -97,13 +102,13 @@ final class FileItemJson {
       @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
     static TimeEntryJson of(Item.TimeEntry item) {
       return new TimeEntryJson(
-          "timeIndexEntry",
-          item.file().toString(),
-          item.position(),
+          /* type= */ "timeIndexEntry",
+          /* file= */ item.file().toString(),
+          /* entryPosition= */ item.position(),
           item.timestamp(),
           item.relativeOffset(),
-          boxed(item.offset()),
-          FieldJson.of(item.layout()));
+          /* offset= */ boxed(item.offset()),
+          /* fields= */ FieldJson.of(item.layout()));
     }
   }
 
@@ -119,14 +124,14 @@ final class FileItemJson {
       @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
     static AbortedTxnJson of(Item.AbortedTransaction item) {
       return new AbortedTxnJson(
-          "abortedTransaction",
-          item.file().toString(),
+          /* type= */ "abortedTransaction",
+          /* file= */ item.file().toString(),
           item.entry().version(),
           item.entry().producerId(),
           item.entry().firstOffset(),
           item.entry().lastOffset(),
           item.entry().lastStableOffset(),
-          FieldJson.of(item.layout()));
+          /* fields= */ FieldJson.of(item.layout()));
     }
   }
 
@@ -135,11 +140,11 @@ final class FileItemJson {
       String type, String file, long entryPosition, int version, String base64) {
     static UnrecognisedTxnJson of(Item.UnrecognisedTransaction item) {
       return new UnrecognisedTxnJson(
-          "unrecognisedTransaction",
-          item.file().toString(),
-          item.position(),
+          /* type= */ "unrecognisedTransaction",
+          /* file= */ item.file().toString(),
+          /* entryPosition= */ item.position(),
           item.version(),
-          Base64.getEncoder().encodeToString(item.bytes().toArray()));
+          /* base64= */ Base64.getEncoder().encodeToString(item.bytes().toArray()));
     }
   }
 
@@ -154,13 +159,13 @@ final class FileItemJson {
       @JsonInclude(JsonInclude.Include.NON_NULL) List<FieldJson> fields) {
     static SnapshotJson of(Item.Snapshot item) {
       return new SnapshotJson(
-          "producerSnapshot",
-          item.file().toString(),
-          boxed(item.offset()),
+          /* type= */ "producerSnapshot",
+          /* file= */ item.file().toString(),
+          /* offset= */ boxed(item.offset()),
           item.version(),
           item.crc(),
           item.producers(),
-          FieldJson.of(item.layout()));
+          /* fields= */ FieldJson.of(item.layout()));
     }
   }
 
@@ -181,25 +186,31 @@ final class FileItemJson {
     static ProducerJson of(Item.Producer item) {
       ProducerEntry entry = item.entry();
       return new ProducerJson(
-          "producer",
-          item.file().toString(),
+          /* type= */ "producer",
+          /* file= */ item.file().toString(),
           entry.producerId(),
-          entry.epoch(),
+          /* producerEpoch= */ entry.epoch(),
           entry.coordinatorEpoch(),
-          entry.hasOpenTransaction() ? entry.currentTxnFirstOffset() : null,
-          entry.timestamp(),
-          entry.hasData() ? entry.lastSequence() - entry.offsetDelta() : null,
+          /* currentTxnFirstOffset= */ entry.hasOpenTransaction()
+              ? entry.currentTxnFirstOffset()
+              : null,
+          /* lastTimestamp= */ entry.timestamp(),
+          /* firstSequence= */ entry.hasData() ? entry.lastSequence() - entry.offsetDelta() : null,
           entry.lastSequence(),
           entry.lastOffset(),
           entry.offsetDelta(),
-          FieldJson.of(item.layout()));
+          /* fields= */ FieldJson.of(item.layout()));
     }
   }
 
   /** An entry of a leader epoch checkpoint. */
   record EpochJson(String type, String file, int epoch, long startOffset) {
     static EpochJson of(Item.LeaderEpoch item) {
-      return new EpochJson("leaderEpoch", item.file().toString(), item.epoch(), item.startOffset());
+      return new EpochJson(
+          /* type= */ "leaderEpoch",
+          /* file= */ item.file().toString(),
+          item.epoch(),
+          item.startOffset());
     }
   }
 
@@ -207,14 +218,19 @@ final class FileItemJson {
   record CheckpointJson(String type, String file, String topic, int partition, long offset) {
     static CheckpointJson of(Item.Checkpoint item) {
       return new CheckpointJson(
-          "checkpoint", item.file().toString(), item.topic(), item.partition(), item.offset());
+          /* type= */ "checkpoint",
+          /* file= */ item.file().toString(),
+          item.topic(),
+          item.partition(),
+          item.offset());
     }
   }
 
   /** A name and a value of a small file. */
   record PropertyJson(String type, String file, String name, String value) {
     static PropertyJson of(Item.Property item) {
-      return new PropertyJson("property", item.file().toString(), item.name(), item.value());
+      return new PropertyJson(
+          /* type= */ "property", /* file= */ item.file().toString(), item.name(), item.value());
     }
   }
 
@@ -232,22 +248,22 @@ final class FileItemJson {
     static DamageJson of(Item.Damaged item, ShownParts shown) {
       Damage damage = item.damage();
       return new DamageJson(
-          "damaged",
-          item.file().toString(),
+          /* type= */ "damaged",
+          /* file= */ item.file().toString(),
           damage.position(),
-          damage.length(),
-          damage.kind().name().toLowerCase(Locale.ROOT),
+          /* size= */ damage.length(),
+          /* damage= */ damage.kind().name().toLowerCase(Locale.ROOT),
           damage.field(),
           damage.stored(),
           damage.expected(),
-          shown.keys() && shown.values() ? FieldJson.of(item.layout()) : null);
+          /* fields= */ shown.keys() && shown.values() ? FieldJson.of(item.layout()) : null);
     }
   }
 
   /** Something to know of what was shown. */
   record NoteJson(String type, String file, String text) {
     static NoteJson of(Item.Note item) {
-      return new NoteJson("note", item.file().toString(), item.text());
+      return new NoteJson(/* type= */ "note", /* file= */ item.file().toString(), item.text());
     }
   }
 

@@ -71,12 +71,12 @@ public final class InspectionJson implements ItemRenderer {
 
   /** Writes the first line. */
   public void start(ToolJson tool) throws IOException {
-    current.add(new FileItemJson.StartJson("inspection", SCHEMA, tool));
+    current.add(new FileItemJson.StartJson(/* type= */ "inspection", SCHEMA, tool));
   }
 
   @Override
   public void failed(String complaint) throws IOException {
-    current.add(new FileItemJson.FailureJson("failure", complaint));
+    current.add(new FileItemJson.FailureJson(/* type= */ "failure", /* text= */ complaint));
   }
 
   @Override

@@ -1,8 +1,8 @@
 package org.logdiff.cli.inspect;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.nio.file.Path;
 import org.logdiff.cli.output.record.ByteBuilder;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** How JSON lines begin that say what stands at a position of a file: made once for each file. */
 final class LineStart {
@@ -37,6 +37,6 @@ final class LineStart {
   }
 
   private static String quoted(String ascii) {
-    return new String(JsonStringEncoder.getInstance().quoteAsString(ascii));
+    return new String(JsonStringEncoder.getInstance().quoteAsCharArray(ascii));
   }
 }

@@ -52,33 +52,33 @@ final class LogItemJson {
     static BatchJson of(Item.Batch item, long atMs) {
       RecordBatchHeader header = item.header();
       return new BatchJson(
-          "batch",
-          item.file().toString(),
+          /* type= */ "batch",
+          /* file= */ item.file().toString(),
           item.position(),
-          header.sizeBytes(),
+          /* size= */ header.sizeBytes(),
           header.baseOffset(),
           header.lastOffset(),
-          header.recordsCount(),
+          /* count= */ header.recordsCount(),
           item.gapBefore(),
           header.partitionLeaderEpoch(),
           header.magic(),
           header.crc(),
-          true,
+          /* isValid= */ true,
           header.attributes(),
-          codec(header),
-          typeOfTimestamps(header),
+          /* compresscodec= */ codec(header),
+          /* timestampType= */ typeOfTimestamps(header),
           header.isTransactional(),
           header.isControl(),
           header.baseTimestamp(),
           header.maxTimestamp(),
-          boxed(header.deleteHorizonMs()),
-          left(header, atMs),
+          /* deleteHorizonMs= */ boxed(header.deleteHorizonMs()),
+          /* deleteHorizonLeftMs= */ left(header, atMs),
           header.producerId(),
           header.producerEpoch(),
           header.baseSequence(),
           header.lastSequence(),
-          item.isOversized() ? "too large to be decoded" : null,
-          FieldJson.of(item.layout()));
+          /* trouble= */ item.isOversized() ? "too large to be decoded" : null,
+          /* fields= */ FieldJson.of(item.layout()));
     }
   }
 
@@ -87,8 +87,8 @@ final class LogItemJson {
       String type, String file, long position, long baseOffset, long lastOffset, String trouble) {
     static BatchTroubleJson of(Item.BatchTrouble item) {
       return new BatchTroubleJson(
-          "batchTrouble",
-          item.file().toString(),
+          /* type= */ "batchTrouble",
+          /* file= */ item.file().toString(),
           item.position(),
           item.header().baseOffset(),
           item.header().lastOffset(),
@@ -131,17 +131,17 @@ final class LogItemJson {
       RecordBatchHeader batch = item.batch();
       boolean isControl = batch.isControl();
       return new RecordJson(
-          "record",
-          item.file().toString(),
-          item.position(),
+          /* type= */ "record",
+          /* file= */ item.file().toString(),
+          /* batchPosition= */ item.position(),
           item.record().offset(),
           item.record().timestamp(),
-          typeOfTimestamps(batch),
+          /* timestampType= */ typeOfTimestamps(batch),
           item.record().sequence(),
-          item.kind().name().toLowerCase(Locale.ROOT),
+          /* kind= */ item.kind().name().toLowerCase(Locale.ROOT),
           batch.magic(),
           item.record().attributes(),
-          BytesJson.of(
+          /* key= */ BytesJson.of(
               item.record().key(),
               shown.keys() || isControl,
               key.translation().map(JsonOutput::ascii).orElse(null),
@@ -150,7 +150,7 @@ final class LogItemJson {
                   .flatMap(RecordReading::key)
                   .map(message -> MessageJson.of(message, shown.keys()))
                   .orElse(null)),
-          BytesJson.of(
+          /* value= */ BytesJson.of(
               item.record().value(),
               shown.values() || isControl,
               decoded,
@@ -159,19 +159,21 @@ final class LogItemJson {
                   .flatMap(RecordReading::value)
                   .map(message -> MessageJson.of(message, shown.values() || isControl))
                   .orElse(null)),
-          item.record().headers().stream()
+          /* headers= */ item.record().headers().stream()
               .map(header -> HeaderJson.of(header, shown.values()))
               .toList(),
           batch.producerId(),
           batch.producerEpoch(),
           batch.partitionLeaderEpoch(),
           batch.isTransactional(),
-          boxed(batch.deleteHorizonMs()),
-          left(batch, atMs),
-          item.control().map(ControlJson::of).orElse(null),
-          item.explained().map(TransactionJson::of).orElse(null),
-          item.explained().map(explained -> boxed(explained.supersededBy())).orElse(null),
-          shown.keys() && shown.values() ? FieldJson.of(item.layout()) : null);
+          /* deleteHorizonMs= */ boxed(batch.deleteHorizonMs()),
+          /* deleteHorizonLeftMs= */ left(batch, atMs),
+          /* control= */ item.control().map(ControlJson::of).orElse(null),
+          /* transaction= */ item.explained().map(TransactionJson::of).orElse(null),
+          /* supersededBy= */ item.explained()
+              .map(explained -> boxed(explained.supersededBy()))
+              .orElse(null),
+          /* fields= */ shown.keys() && shown.values() ? FieldJson.of(item.layout()) : null);
     }
   }
 
@@ -179,8 +181,8 @@ final class LogItemJson {
   record HeaderJson(BytesJson key, BytesJson value) {
     static HeaderJson of(org.logdiff.format.batch.RecordHeader header, boolean shown) {
       return new HeaderJson(
-          BytesJson.of(java.util.Optional.of(header.key()), shown, null, null),
-          BytesJson.of(header.value(), shown, null, null));
+          /* key= */ BytesJson.of(java.util.Optional.of(header.key()), shown, null, null),
+          /* value= */ BytesJson.of(header.value(), shown, null, null));
     }
   }
 
@@ -188,10 +190,10 @@ final class LogItemJson {
   record ControlJson(String type, int typeId, int version, Integer coordinatorEpoch) {
     static ControlJson of(ControlRecord control) {
       return new ControlJson(
-          control.type().name(),
+          /* type= */ control.type().name(),
           control.typeId(),
           control.version(),
-          control.coordinatorEpoch().orElse(null));
+          /* coordinatorEpoch= */ control.coordinatorEpoch().orElse(null));
     }
   }
 
@@ -199,9 +201,9 @@ final class LogItemJson {
   record TransactionJson(String outcome, Long firstOffset, Long endOffset) {
     static TransactionJson of(Explained explained) {
       return new TransactionJson(
-          explained.outcome().name().toLowerCase(Locale.ROOT),
-          boxed(explained.transactionFirstOffset()),
-          boxed(explained.transactionEndOffset()));
+          /* outcome= */ explained.outcome().name().toLowerCase(Locale.ROOT),
+          /* firstOffset= */ boxed(explained.transactionFirstOffset()),
+          /* endOffset= */ boxed(explained.transactionEndOffset()));
     }
   }
 

@@ -40,34 +40,36 @@ record LogSummaryJson(
   static LogSummaryJson of(LogSummaries.Summary summary) {
     LogTotals totals = summary.totals();
     return new LogSummaryJson(
-        "summary",
-        summary.path().toString(),
-        Names.of(summary.level()),
+        /* type= */ "summary",
+        /* file= */ summary.path().toString(),
+        /* level= */ Names.of(summary.level()),
         summary.name(),
-        range(totals.offsets()),
-        range(totals.timestamps()),
+        /* offsets= */ range(totals.offsets()),
+        /* timestampsMs= */ range(totals.timestamps()),
         totals.records(),
         totals.tombstones(),
-        totals.of(LogTotals.Count.OTHER_CONTROL_RECORDS),
-        totals.batchBytes().getCount(),
-        totals.of(LogTotals.Count.EMPTY_BATCHES),
-        totals.of(LogTotals.Count.COMMITS),
-        totals.of(LogTotals.Count.ABORTS),
-        totals.of(LogTotals.Count.OPEN_TRANSACTIONS),
+        /* otherControlRecords= */ totals.of(LogTotals.Count.OTHER_CONTROL_RECORDS),
+        /* batches= */ totals.batchBytes().getCount(),
+        /* emptyBatches= */ totals.of(LogTotals.Count.EMPTY_BATCHES),
+        /* commits= */ totals.of(LogTotals.Count.COMMITS),
+        /* aborts= */ totals.of(LogTotals.Count.ABORTS),
+        /* openTransactions= */ totals.of(LogTotals.Count.OPEN_TRANSACTIONS),
         totals.producers(),
         totals.batchesByCodec(),
-        totals.of(LogTotals.Count.SEGMENTS),
-        totals.batchBytes().getSum(),
-        Math.max(0, totals.batchBytes().getMax()),
+        /* segments= */ totals.of(LogTotals.Count.SEGMENTS),
+        /* bytes= */ totals.batchBytes().getSum(),
+        /* largestBatchBytes= */ Math.max(0, totals.batchBytes().getMax()),
         totals.keyBytes(),
-        totals.valueBytes().getSum(),
-        Math.max(0, totals.valueBytes().getMax()),
-        totals.headerBytes().getSum(),
-        totals.of(LogTotals.Count.UNREADABLE_BYTES),
-        totals.of(LogTotals.Count.ABORTED_RECORDS),
-        totals.of(LogTotals.Count.UNDECIDED_RECORDS),
-        totals.of(LogTotals.Count.RECORDS_BELOW_LOG_START),
-        summary.logStartOffset().isPresent() ? summary.logStartOffset().getAsLong() : null);
+        /* valueBytes= */ totals.valueBytes().getSum(),
+        /* largestValueBytes= */ Math.max(0, totals.valueBytes().getMax()),
+        /* headerBytes= */ totals.headerBytes().getSum(),
+        /* unreadableBytes= */ totals.of(LogTotals.Count.UNREADABLE_BYTES),
+        /* abortedRecords= */ totals.of(LogTotals.Count.ABORTED_RECORDS),
+        /* undecidedRecords= */ totals.of(LogTotals.Count.UNDECIDED_RECORDS),
+        /* recordsBelowLogStart= */ totals.of(LogTotals.Count.RECORDS_BELOW_LOG_START),
+        /* logStartOffset= */ summary.logStartOffset().isPresent()
+            ? summary.logStartOffset().getAsLong()
+            : null);
   }
 
   private static List<Long> range(LongSummaryStatistics values) {

@@ -52,17 +52,17 @@ public record KeyHistoryJson(
         SCHEMA,
         tool,
         search.replicasSearched(),
-        answers.stream().map(answer -> AnswerJson.of(answer, keys)).toList(),
-        AnswerJson.removals(diagnosis),
-        search.histories().stream()
+        /* answers= */ answers.stream().map(answer -> AnswerJson.of(answer, keys)).toList(),
+        /* removedTombstones= */ AnswerJson.removals(diagnosis),
+        /* histories= */ search.histories().stream()
             .map(history ->
                 new History(
                     history.partition(),
-                    KeyJson.of(
+                    /* key= */ KeyJson.of(
                         keys.inPartition(history.partition(), new KeyEvidence(history.key())),
                         keys),
-                    history.endsAlike(),
-                    history.replicas().stream()
+                    /* agree= */ history.endsAlike(),
+                    /* replicas= */ history.replicas().stream()
                         .map(replica -> replica(history, replica, keys, showsValues))
                         .toList()))
             .toList(),
@@ -74,21 +74,21 @@ public record KeyHistoryJson(
       KeyHistory history, KeyHistory.OnReplica replica, KeyDisclosure keys, boolean showsValues) {
     return new Replica(
         replica.name(),
-        replica.extent().startOffset(),
-        replica.extent().endOffset(),
-        replica.records(),
-        replica.latest().map(KeyHistory.Version::offset).orElse(null),
-        replica.versions().stream()
+        /* logStartOffset= */ replica.extent().startOffset(),
+        /* logEndOffset= */ replica.extent().endOffset(),
+        /* recordCount= */ replica.records(),
+        /* latestOffset= */ replica.latest().map(KeyHistory.Version::offset).orElse(null),
+        /* records= */ replica.versions().stream()
             .map(version ->
                 new Version(
                     version.offset(),
                     version.timestampMs(),
-                    Names.of(version.outcome()),
-                    keys.salt().isPresent()
+                    /* transaction= */ Names.of(version.outcome()),
+                    /* value= */ keys.salt().isPresent()
                         ? redacted(version, keys)
                         : value(history, version, showsValues)))
             .toList(),
-        replica.latest().filter(version -> version.value().isEmpty()).isPresent());
+        /* deleted= */ replica.latest().filter(version -> version.value().isEmpty()).isPresent());
   }
 
   /** Null for a tombstone. A value that is not shown has no hash either. */
@@ -99,7 +99,15 @@ public record KeyHistoryJson(
         ? BytesJson.of(version.value(), true, null, message)
         : version
             .value()
-            .map(value -> new BytesJson(value.length(), null, null, null, null, null, message))
+            .map(value ->
+                new BytesJson(
+                    /* size= */ value.length(),
+                    /* hash= */ null,
+                    /* text= */ null,
+                    /* base64= */ null,
+                    /* decoded= */ null,
+                    /* decodingNote= */ null,
+                    message))
             .orElse(null);
   }
 
@@ -108,7 +116,14 @@ public record KeyHistoryJson(
     return version
         .value()
         .map(value ->
-            new BytesJson(value.length(), keys.digestOrNull(value), null, null, null, null, null))
+            new BytesJson(
+                /* size= */ value.length(),
+                /* hash= */ keys.digestOrNull(value),
+                /* text= */ null,
+                /* base64= */ null,
+                /* decoded= */ null,
+                /* decodingNote= */ null,
+                /* message= */ null))
         .orElse(null);
   }
 }

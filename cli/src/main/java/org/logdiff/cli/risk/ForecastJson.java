@@ -57,16 +57,16 @@ record ForecastJson(
     static OutageJson of(OutageForecast.Outage outage) {
       ObservedAbsence absence = outage.absence();
       return new OutageJson(
-          outage.partition().toString(),
-          absence.node(),
-          Names.hyphenated(outage.stage()),
-          absence.earliestMs().isPresent() ? absence.sinceMs() : null,
-          absence.firstMs(),
-          absence.isOver() ? absence.endedMs().getAsLong() : null,
-          absence.deleteRetentionMs() == ObservedPeriod.UNKNOWN
+          /* partition= */ outage.partition().toString(),
+          /* nodeId= */ absence.node(),
+          /* stage= */ Names.hyphenated(outage.stage()),
+          /* lastInIsrMs= */ absence.earliestMs().isPresent() ? absence.sinceMs() : null,
+          /* firstSeenOutMs= */ absence.firstMs(),
+          /* backMs= */ absence.isOver() ? absence.endedMs().getAsLong() : null,
+          /* deleteRetentionMs= */ absence.deleteRetentionMs() == ObservedPeriod.UNKNOWN
               ? null
               : absence.deleteRetentionMs(),
-          outage.stage().isCountingDown() ? outage.secondsLeft() : null,
+          /* secondsLeft= */ outage.stage().isCountingDown() ? outage.secondsLeft() : null,
           outage.horizonMs(),
           outage.fingerprint());
     }
@@ -85,13 +85,13 @@ record ForecastJson(
       List<MuteJson> mutedBy) {
     static TransactionJson of(Transaction open, Long sinceMs, List<String> fingerprints) {
       return new TransactionJson(
-          open.partition().toString(),
+          /* partition= */ open.partition().toString(),
           open.producerId(),
           open.firstOffset(),
           open.openOn(),
           open.endedOn(),
           sinceMs,
-          fingerprints.stream().map(MuteJson::new).toList());
+          /* mutedBy= */ fingerprints.stream().map(MuteJson::new).toList());
     }
   }
 
@@ -102,27 +102,29 @@ record ForecastJson(
         tool,
         forecast.observation().clusterId(),
         forecast.observation().atMs(),
-        Names.hyphenated(forecast.answer()),
+        /* answer= */ Names.hyphenated(forecast.answer()),
         forecast.compactedPartitions(),
-        List.copyOf(forecast.observation().runningBrokers()),
-        forecast.outages().stream().map(OutageJson::of).toList(),
-        forecast.stuck().stream()
+        /* runningBrokers= */ List.copyOf(forecast.observation().runningBrokers()),
+        /* outages= */ forecast.outages().stream().map(OutageJson::of).toList(),
+        /* stuckTransactions= */ forecast.stuck().stream()
             .map(each -> TransactionJson.of(each.transaction(), null, each.fingerprints()))
             .toList(),
-        forecast.longOpen().stream()
+        /* longOpenTransactions= */ forecast.longOpen().stream()
             .map(each ->
                 TransactionJson.of(each.transaction(), each.sinceMs(), List.of(each.fingerprint())))
             .toList(),
         forecast.pausedTopics(),
-        commands(result.plan(), ClusterAction.PAUSE_COMPACTION),
-        commands(result.plan(), ClusterAction.RESUME_COMPACTION),
-        forecast.notExamined().stream().map(NotExaminedJson::of).toList(),
-        GapJson.of(forecast.gaps()),
-        forecast.hidden().stream().map(Object::toString).toList(),
-        forecast.shortTopics(),
-        forecast.errors().stream().map(each -> EarlierFindingsJson.of(each, true)).toList(),
+        /* pauseCommands= */ commands(result.plan(), ClusterAction.PAUSE_COMPACTION),
+        /* resumeCommands= */ commands(result.plan(), ClusterAction.RESUME_COMPACTION),
+        /* notExamined= */ forecast.notExamined().stream().map(NotExaminedJson::of).toList(),
+        /* gaps= */ GapJson.of(forecast.gaps()),
+        /* hiddenPartitions= */ forecast.hidden().stream().map(Object::toString).toList(),
+        /* topicsWithoutWarning= */ forecast.shortTopics(),
+        /* earlierFindings= */ forecast.errors().stream()
+            .map(each -> EarlierFindingsJson.of(each, true))
+            .toList(),
         forecast.known(),
-        PlanJson.of(result.plan()));
+        /* plan= */ PlanJson.of(result.plan()));
   }
 
   /** Those of the last instruction that has any, which makes the change. */

@@ -50,8 +50,8 @@ public record RiskJson(
         SCHEMA,
         tool,
         report.atMs(),
-        answer(report.answer()),
-        report.partitions().stream()
+        /* answer= */ answer(report.answer()),
+        /* partitions= */ report.partitions().stream()
             .map(partition ->
                 PartitionRiskJson.of(
                     partition,
@@ -61,9 +61,9 @@ public record RiskJson(
                     report.atMs(),
                     keys))
             .toList(),
-        PlanJson.of(result.plan(), keys, inputs),
+        /* plan= */ PlanJson.of(result.plan(), keys, inputs),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList());
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList());
   }
 
   /** A time; null for never. */
@@ -110,40 +110,47 @@ public record RiskJson(
       return new PartitionRiskJson(
           risk.partition(),
           risk.topicId(),
-          RiskJson.answer(risk.answer()),
+          /* answer= */ RiskJson.answer(risk.answer()),
           risk.replicasAssigned(),
           risk.maxTombstoneRemovalOffset(),
           risk.maxTransactionRemovalOffset(),
-          risk.replicas().stream().map(BoundsJson::of).toList(),
-          risk.settings().stream().map(SettingJson::of).toList(),
-          risk.atRisk().stream().map(r -> RecordJson.of(risk.partition(), r, atMs, keys)).toList(),
+          /* replicas= */ risk.replicas().stream().map(BoundsJson::of).toList(),
+          /* settings= */ risk.settings().stream().map(SettingJson::of).toList(),
+          /* atRisk= */ risk.atRisk().stream()
+              .map(r -> RecordJson.of(risk.partition(), r, atMs, keys))
+              .toList(),
           risk.atRiskNotListed(),
-          risk.kept().stream().map(r -> RecordJson.of(risk.partition(), r, atMs, keys)).toList(),
+          /* kept= */ risk.kept().stream()
+              .map(r -> RecordJson.of(risk.partition(), r, atMs, keys))
+              .toList(),
           risk.keptNotListed(),
           risk.held(),
-          FindingJson.ofAll(risk.findings(), remedies, keys),
-          remedy.stream().map(PartitionRiskJson::sentence).toList(),
-          remedy.stream().map(StepJson::command).filter(Objects::nonNull).toList(),
+          /* findings= */ FindingJson.ofAll(risk.findings(), remedies, keys),
+          /* remedy= */ remedy.stream().map(PartitionRiskJson::sentence).toList(),
+          /* commands= */ remedy.stream().map(StepJson::command).filter(Objects::nonNull).toList(),
           risk.errorsElsewhere(),
-          FindingJson.ofAll(risk.errors(), remedies, keys),
-          risk.absent().stream()
+          /* errors= */ FindingJson.ofAll(risk.errors(), remedies, keys),
+          /* absent= */ risk.absent().stream()
               .map(each ->
                   new AbsentJson(
-                      each.name(),
+                      /* replica= */ each.name(),
                       each.isOutOfIsr(),
-                      orNever(each.losesFromMs()),
+                      /* losesFromMs= */ orNever(each.losesFromMs()),
                       each.assumes(),
-                      each.mayBeTooLate(atMs),
+                      /* mayBeTooLate= */ each.mayBeTooLate(atMs),
                       each.isGiven(),
-                      each.losesEarlierFromMs() == null
+                      /* losesEarlierFromMs= */ each.losesEarlierFromMs() == null
                           ? null
                           : orNever(each.losesEarlierFromMs())))
               .toList(),
-          risk.unreadTombstones().stream().map(each -> UnreadJson.of(each, atMs)).toList(),
-          risk.retention().entrySet().stream()
-              .map(each -> new RetentionJson(each.getKey(), each.getValue()))
+          /* unreadTombstones= */ risk.unreadTombstones().stream()
+              .map(each -> UnreadJson.of(each, atMs))
               .toList(),
-          risk.notExamined().stream().map(NotExaminedJson::of).toList());
+          /* retention= */ risk.retention().entrySet().stream()
+              .map(each ->
+                  new RetentionJson(/* replica= */ each.getKey(), /* text= */ each.getValue()))
+              .toList(),
+          /* notExamined= */ risk.notExamined().stream().map(NotExaminedJson::of).toList());
     }
 
     private static String sentence(StepJson step) {
@@ -180,7 +187,7 @@ public record RiskJson(
           unread.count(),
           unread.offset(),
           unread.earliestRemovalMs(),
-          Math.max(0, unread.earliestRemovalMs() - atMs));
+          /* timeLeftMs= */ Math.max(0, unread.earliestRemovalMs() - atMs));
     }
   }
 
@@ -203,7 +210,7 @@ public record RiskJson(
       ReplicaSummary replica = bounds.replica();
       return new BoundsJson(
           replica.name(),
-          replica.directory().toString(),
+          /* directory= */ replica.directory().toString(),
           replica.nodeId(),
           replica.logStartOffset(),
           replica.logEndOffset(),
@@ -242,17 +249,19 @@ public record RiskJson(
     static RecordJson of(String partition, RecordAtRisk record, long atMs, KeyDisclosure keys) {
       return new RecordJson(
           record.findingKind().id(),
-          Names.of(record.kind()),
+          /* kind= */ Names.of(record.kind()),
           record.offset(),
-          record.key() == null ? null : KeyJson.of(keys.inPartition(partition, record.key()), keys),
+          /* key= */ record.key() == null
+              ? null
+              : KeyJson.of(keys.inPartition(partition, record.key()), keys),
           record.producerId(),
           record.isLastCopy(),
-          orNever(record.earliestRemovalMs()),
-          record.earliestRemovalMs() == Long.MAX_VALUE
+          /* earliestRemovalMs= */ orNever(record.earliestRemovalMs()),
+          /* timeLeftMs= */ record.earliestRemovalMs() == Long.MAX_VALUE
               ? null
               : Math.max(0, record.earliestRemovalMs() - atMs),
-          record.copies().stream().map(CopyJson::of).toList(),
-          record.needs().stream().map(NeedJson::of).toList(),
+          /* copies= */ record.copies().stream().map(CopyJson::of).toList(),
+          /* needs= */ record.needs().stream().map(NeedJson::of).toList(),
           record.goneFrom(),
           record.isOutcomeProven());
     }
@@ -265,7 +274,7 @@ public record RiskJson(
       return new CopyJson(
           copy.replica(),
           copy.deleteHorizonMs(),
-          orNever(copy.earliestRemovalMs()),
+          /* earliestRemovalMs= */ orNever(copy.earliestRemovalMs()),
           copy.heldByOffset());
     }
   }
@@ -273,7 +282,8 @@ public record RiskJson(
   /** A replica that needs it. */
   record NeedJson(@BrokerName String replica, String reason, long orphanOffset) {
     static NeedJson of(RecordAtRisk.Need need) {
-      return new NeedJson(need.replica(), Names.of(need.reason()), need.orphanOffset());
+      return new NeedJson(
+          need.replica(), /* reason= */ Names.of(need.reason()), need.orphanOffset());
     }
   }
 }

@@ -46,19 +46,22 @@ public record StartJson(
         SCHEMA,
         tool,
         report.atMs(),
-        word(report.answer()),
-        report.brokers().stream().map(each -> BrokerJson.of(each, remedies)).toList(),
-        report.quorum().stream().map(MetadataCopyJson::of).toList(),
-        findings(report.otherErrors().stream().map(StartReport.ReplicaError::finding), remedies),
-        PlanJson.of(result.plan(), KeyDisclosure.of(false), inputs),
+        /* answer= */ word(report.answer()),
+        /* brokers= */ report.brokers().stream()
+            .map(each -> BrokerJson.of(each, remedies))
+            .toList(),
+        /* quorum= */ report.quorum().stream().map(MetadataCopyJson::of).toList(),
+        /* otherErrors= */ findings(
+            report.otherErrors().stream().map(StartReport.ReplicaError::finding), remedies),
+        /* plan= */ PlanJson.of(result.plan(), KeyDisclosure.of(false), inputs),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList(),
-        Stream.concat(
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        /* replicaErrors= */ Stream.concat(
                 report.brokers().stream().flatMap(broker -> broker.replicaErrors().stream()),
                 report.otherErrors().stream())
             .flatMap(ReplicaErrorJson::of)
             .toList(),
-        report.areRecordsRead());
+        /* recordsRead= */ report.areRecordsRead());
   }
 
   /** The partition of a finding that the comparison of the replicas has made. */
@@ -73,8 +76,8 @@ public record StartJson(
               new ReplicaErrorJson(
                   error.partition(),
                   error.finding().replica(),
-                  fingerprint,
-                  error.isOfPreferredLeader()));
+                  /* findingFingerprint= */ fingerprint,
+                  /* preferredLeader= */ error.isOfPreferredLeader()));
     }
   }
 
@@ -105,8 +108,8 @@ public record StartJson(
           copy.logStartOffset(),
           copy.logEndOffset(),
           copy.isLatest(),
-          copy.canBeElected(),
-          word(copy.joining()));
+          /* electable= */ copy.canBeElected(),
+          /* joining= */ word(copy.joining()));
     }
   }
 
@@ -124,8 +127,9 @@ public record StartJson(
           recovery.bytes(),
           recovery.estimatedMs(),
           recovery.cachedMs(),
-          recovery.largest().stream()
-              .map(log -> new RecoveredLogJson(log.directory().toString(), log.bytes()))
+          /* largest= */ recovery.largest().stream()
+              .map(log ->
+                  new RecoveredLogJson(/* directory= */ log.directory().toString(), log.bytes()))
               .toList());
     }
   }
@@ -148,30 +152,38 @@ public record StartJson(
       return new BrokerJson(
           broker.name(),
           broker.processStarts(),
-          broker.logDirs().stream()
+          /* logDirs= */ broker.logDirs().stream()
               .map(logDir ->
                   new LogDirJson(
-                      logDir.path().toString(), logDir.wasCleanShutdown(), logDir.goesOffline()))
+                      /* path= */ logDir.path().toString(),
+                      /* cleanShutdown= */ logDir.wasCleanShutdown(),
+                      /* offline= */ logDir.goesOffline()))
               .toList(),
-          broker.logs().stream().map(LogJson::of).toList(),
-          broker.balances().stream()
+          /* partitions= */ broker.logs().stream().map(LogJson::of).toList(),
+          /* dropouts= */ broker.balances().stream()
               .flatMap(log ->
                   log.dropouts().stream().map(entry -> DropoutJson.of(log.partition(), entry)))
               .toList(),
-          broker.absent().stream().map(Object::toString).toList(),
-          broker.uncheckedElections().stream().map(Object::toString).toList(),
-          RecoveryJson.of(Recovery.of(broker.logs())),
-          StartJson.findings(
+          /* absentPartitions= */ broker.absent().stream().map(Object::toString).toList(),
+          /* uncheckedElections= */ broker.uncheckedElections().stream()
+              .map(Object::toString)
+              .toList(),
+          /* recovery= */ RecoveryJson.of(Recovery.of(broker.logs())),
+          /* findings= */ StartJson.findings(
               Stream.concat(
                       broker.findings().stream(),
                       broker.replicaErrors().stream().map(StartReport.ReplicaError::finding))
                   .sorted(PartitionReport.ORDER),
               remedies),
           broker.mustNotStart(),
-          broker.balances().stream()
+          /* unverifiedGaps= */ broker.balances().stream()
               .flatMap(log ->
                   log.unverifiedGaps().stream()
-                      .map(gap -> new GapJson(log.partition().toString(), gap.first(), gap.last())))
+                      .map(gap ->
+                          new GapJson(
+                              /* partition= */ log.partition().toString(),
+                              /* firstOffset= */ gap.first(),
+                              /* lastOffset= */ gap.last())))
               .toList());
     }
   }
@@ -188,11 +200,11 @@ public record StartJson(
       String why) {
     public static DropoutJson of(TopicPartition partition, Entry dropout) {
       return new DropoutJson(
-          partition.toString(),
-          dropout.directory().toString(),
-          dropout.offsets().first(),
-          dropout.offsets().last(),
-          word(dropout.location()),
+          /* partition= */ partition.toString(),
+          /* directory= */ dropout.directory().toString(),
+          /* firstOffset= */ dropout.offsets().first(),
+          /* lastOffset= */ dropout.offsets().last(),
+          /* location= */ word(dropout.location()),
           dropout.isIntended(),
           dropout.why());
     }
@@ -211,16 +223,16 @@ public record StartJson(
     public static LogJson of(LoadedLog log) {
       boolean isLoaded = log.logEndOffset() >= 0;
       return new LogJson(
-          log.partition().toString(),
-          log.directory().toString(),
-          word(log.use()),
-          isLoaded ? log.logStartOffset() : null,
-          isLoaded ? log.logEndOffset() : null,
-          log.segments().stream()
+          /* partition= */ log.partition().toString(),
+          /* directory= */ log.directory().toString(),
+          /* use= */ word(log.use()),
+          /* logStartOffset= */ isLoaded ? log.logStartOffset() : null,
+          /* logEndOffset= */ isLoaded ? log.logEndOffset() : null,
+          /* segments= */ log.segments().stream()
               .map(segment ->
                   new SegmentJson(
                       segment.baseOffset(),
-                      word(segment.fate()),
+                      /* fate= */ word(segment.fate()),
                       segment.keptBytes(),
                       segment.isRecovered(),
                       segment.isExpired()))

@@ -29,23 +29,23 @@ record AbortJson(
     return new AbortJson(
         abort.partition(),
         data.producerId(),
-        List.of(data.firstOffset(), data.lastOffset()),
+        /* offsets= */ List.of(data.firstOffset(), data.lastOffset()),
         data.records(),
-        data.marker().offset(),
-        data.marker().timestampMs(),
-        abort.cause() == null ? null : CauseJson.of(abort.cause()),
+        /* markerOffset= */ data.marker().offset(),
+        /* markerMs= */ data.marker().timestampMs(),
+        /* cause= */ abort.cause() == null ? null : CauseJson.of(abort.cause()),
         directory,
-        abort.isDisputed()
+        /* replicas= */ abort.isDisputed()
             ? abort.views().stream().map(view -> view.broker().name()).toList()
             : null,
-        abort.isDisputed() ? abort.lacksEarlierMarker() : null);
+        /* lacksEarlierMarker= */ abort.isDisputed() ? abort.lacksEarlierMarker() : null);
   }
 
   /** Why it was aborted. */
   record CauseJson(String id, String transactionalId, int timeoutMs, long startMs, long decidedMs) {
     static CauseJson of(AbortCause cause) {
       return new CauseJson(
-          Names.hyphenated(cause.kind()),
+          /* id= */ Names.hyphenated(cause.kind()),
           cause.transactionalId(),
           cause.timeoutMs(),
           cause.startMs(),

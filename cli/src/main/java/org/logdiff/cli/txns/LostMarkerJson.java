@@ -24,14 +24,14 @@ record LostMarkerJson(
             new LostMarkerJson(
                 each.partition(),
                 each.replica(),
-                each.kind().id(),
+                /* finding= */ each.kind().id(),
                 each.isCertain(),
-                each.lack().isKnownMarker() ? Names.of(each.lack()) : null,
-                MarkerCertaintyJson.of(each.certainty()),
+                /* type= */ each.lack().isKnownMarker() ? Names.of(each.lack()) : null,
+                /* certainty= */ MarkerCertaintyJson.of(each.certainty()),
                 each.producerId(),
                 each.transactionalId(),
-                Names.of(each.data()),
-                Names.of(each.offsets())))
+                /* data= */ Names.of(each.data()),
+                /* offsets= */ Names.of(each.offsets())))
         .toList();
   }
 }

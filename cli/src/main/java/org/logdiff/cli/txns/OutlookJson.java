@@ -33,10 +33,12 @@ record OutlookJson(
   record CertaintyJson(String reason, String outcome, String since, String asOf) {
     static CertaintyJson of(Outlook outlook, boolean hasOutcome) {
       return new CertaintyJson(
-          of(outlook.isOnlyLikely()),
-          hasOutcome ? of(outlook.isOutcomeOnlyLikely()) : Names.of(FindingCertainty.UNDECIDED),
-          of(outlook.caveats().mayBeginLate()),
-          of(outlook.caveats().isAgeInferred()));
+          /* reason= */ of(outlook.isOnlyLikely()),
+          /* outcome= */ hasOutcome
+              ? of(outlook.isOutcomeOnlyLikely())
+              : Names.of(FindingCertainty.UNDECIDED),
+          /* since= */ of(outlook.caveats().mayBeginLate()),
+          /* asOf= */ of(outlook.caveats().isAgeInferred()));
     }
 
     private static String of(boolean isOnlyLikely) {
@@ -59,32 +61,40 @@ record OutlookJson(
     boolean hasOutcome = outlook.isCommitted() != null && !outlook.hasLaterData();
     return new OutlookJson(
         data.producerId(),
-        data.epoch(),
+        /* producerEpoch= */ data.epoch(),
         outlook.transactionalId(),
-        List.of(data.firstOffset(), data.lastOffset()),
+        /* offsets= */ List.of(data.firstOffset(), data.lastOffset()),
         data.records(),
         outlook.sinceMs(),
         outlook.asOfMs(),
-        Names.hyphenated(outlook.waiting()),
-        Names.hyphenated(outlook.reason()),
+        /* waiting= */ Names.hyphenated(outlook.waiting()),
+        /* reason= */ Names.hyphenated(outlook.reason()),
         outlook.abortsAtMs(),
         outlook.timeoutMs(),
-        !hasOutcome ? null : outlook.isCommitted() ? "commit" : "abort",
-        outlook.eventMs(),
-        data.markerBefore() == null ? null : data.markerBefore().offset(),
+        /* outcome= */ !hasOutcome ? null : outlook.isCommitted() ? "commit" : "abort",
+        /* coordinatorEventMs= */ outlook.eventMs(),
+        /* markerBeforeOffset= */ data.markerBefore() == null ? null : data.markerBefore().offset(),
         outlook.isAbandoned(),
         outlook.isYoung(),
-        outlook.missing().stream()
-            .map(each -> new MissingStateJson(Names.hyphenated(each.why()), each.partitions()))
+        /* missingState= */ outlook.missing().stream()
+            .map(each ->
+                new MissingStateJson(/* why= */ Names.hyphenated(each.why()), each.partitions()))
             .toList(),
-        data.pendingOffsets().stream()
+        /* pendingOffsets= */ data.pendingOffsets().stream()
             .map(each -> new PendingOffsetsJson(each.group(), each.partitions()))
             .toList(),
-        outlook.shortIsrs().stream()
+        /* shortIsrs= */ outlook.shortIsrs().stream()
             .map(each ->
-                new ShortIsrJson(each.statePartition(), each.isr(), each.awaited(), each.minIsr()))
+                new ShortIsrJson(
+                    each.statePartition(),
+                    each.isr(),
+                    /* outOfIsr= */ each.awaited(),
+                    /* minInsyncReplicas= */ each.minIsr()))
             .toList(),
-        CertaintyJson.of(outlook, hasOutcome),
-        outlook.caveats().provisos().stream().sorted().map(Names::hyphenated).toList());
+        /* certainty= */ CertaintyJson.of(outlook, hasOutcome),
+        /* unless= */ outlook.caveats().provisos().stream()
+            .sorted()
+            .map(Names::hyphenated)
+            .toList());
   }
 }

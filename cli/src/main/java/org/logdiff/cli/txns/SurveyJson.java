@@ -31,27 +31,30 @@ public record SurveyJson(
   public static SurveyJson of(Result<SurveyReport> result, ToolJson tool) {
     SurveyReport report = result.report();
     return new SurveyJson(
-        "logdiff-survey/1",
+        /* schema= */ "logdiff-survey/1",
         tool,
-        BrokerJson.of(report.brokers()),
+        /* brokers= */ BrokerJson.of(report.brokers()),
         report.partitions(),
-        report.blocked().stream().map(BlockedJson::of).toList(),
-        report.aborts().stream()
+        /* blocked= */ report.blocked().stream().map(BlockedJson::of).toList(),
+        /* aborts= */ report.aborts().stream()
             .map(abort -> AbortJson.of(abort, report.isOfCluster() ? null : abort.directory()))
             .toList(),
         report.abortsNotListed(),
-        report.topics().stream()
-            .map(each -> new OfTopicJson(each.topic(), FiguresJson.of(each.figures())))
+        /* topics= */ report.topics().stream()
+            .map(each ->
+                new OfTopicJson(each.topic(), /* figures= */ FiguresJson.of(each.figures())))
             .toList(),
-        report.producers().stream()
+        /* producers= */ report.producers().stream()
             .map(each ->
                 new OfProducerJson(
-                    each.transactionalId(), each.producerIds(), FiguresJson.of(each.figures())))
+                    each.transactionalId(),
+                    each.producerIds(),
+                    /* figures= */ FiguresJson.of(each.figures())))
             .toList(),
-        LostMarkerJson.of(report.lostMarkers()),
-        PlanJson.of(result.plan()),
+        /* lostMarkers= */ LostMarkerJson.of(report.lostMarkers()),
+        /* plan= */ PlanJson.of(result.plan()),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList());
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList());
   }
 
   record BrokerJson(@BrokerName String name, Integer nodeId) {
@@ -74,20 +77,23 @@ public record SurveyJson(
     static BlockedJson of(BlockedPartition blocked) {
       return new BlockedJson(
           blocked.partition(),
-          BrokerJson.of(blocked.heldOn()),
-          BrokerJson.of(blocked.notHeldOn()),
-          blocked.placement().leader() < 0 ? null : blocked.placement().leader(),
+          /* heldOn= */ BrokerJson.of(blocked.heldOn()),
+          /* notHeldOn= */ BrokerJson.of(blocked.notHeldOn()),
+          /* leader= */ blocked.placement().leader() < 0 ? null : blocked.placement().leader(),
           blocked.lastStableOffset(),
           blocked.logEndOffset(),
           blocked.waitingRecords(),
-          Names.hyphenated(blocked.worst().waiting()),
-          blocked.open().stream().map(OutlookJson::of).toList(),
-          blocked.groups() == null
+          /* waiting= */ Names.hyphenated(blocked.worst().waiting()),
+          /* open= */ blocked.open().stream().map(OutlookJson::of).toList(),
+          /* groups= */ blocked.groups() == null
               ? null
               : blocked.groups().stream()
                   .map(each ->
                       new GroupJson(
-                          each.group(), each.offset(), each.committedAtMs(), each.isWaiting()))
+                          each.group(),
+                          each.offset(),
+                          each.committedAtMs(),
+                          /* waits= */ each.isWaiting()))
                   .toList());
     }
   }
@@ -123,7 +129,7 @@ public record SurveyJson(
           figures.percentile99Ms(),
           figures.markersPerSecond(),
           figures.recordsPerTransaction(),
-          figures.stableOffsetLag(),
+          /* lastStableOffsetLag= */ figures.stableOffsetLag(),
           figures.heldShare(),
           figures.fromMs(),
           figures.untilMs());

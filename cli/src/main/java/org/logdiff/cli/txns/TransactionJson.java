@@ -17,13 +17,13 @@ record TransactionJson(
     List<RemarkJson> remarks) {
   static TransactionJson of(ListedTransaction transaction) {
     return new TransactionJson(
-        Names.of(transaction.outcome()),
+        /* outcome= */ Names.of(transaction.outcome()),
         transaction.producerId(),
-        protocol(transaction.protocol()),
-        transaction.data().map(DataJson::of).orElse(null),
-        transaction.end().map(EndJson::of).orElse(null),
-        TransactionsJson.SeenJson.of(transaction.seen()),
-        transaction.remarks().stream().map(RemarkJson::of).toList());
+        /* protocol= */ protocol(transaction.protocol()),
+        /* data= */ transaction.data().map(DataJson::of).orElse(null),
+        /* end= */ transaction.end().map(EndJson::of).orElse(null),
+        /* seen= */ TransactionsJson.SeenJson.of(transaction.seen()),
+        /* remarks= */ transaction.remarks().stream().map(RemarkJson::of).toList());
   }
 
   private static String protocol(Protocol protocol) {
@@ -48,15 +48,15 @@ record TransactionJson(
       Long lastTimestampMs) {
     static DataJson of(ListedTransaction.Data data) {
       return new DataJson(
-          List.of(data.firstOffset(), data.lastOffset()),
+          /* offsets= */ List.of(data.firstOffset(), data.lastOffset()),
           data.firstEpoch(),
           data.lastEpoch(),
           data.batches(),
           data.emptyBatches(),
           data.records(),
           data.bytes(),
-          data.firstTimestampMs() < 0 ? null : data.firstTimestampMs(),
-          data.lastTimestampMs() < 0 ? null : data.lastTimestampMs());
+          /* firstTimestampMs= */ data.firstTimestampMs() < 0 ? null : data.firstTimestampMs(),
+          /* lastTimestampMs= */ data.lastTimestampMs() < 0 ? null : data.lastTimestampMs());
     }
   }
 
@@ -66,8 +66,8 @@ record TransactionJson(
       return new EndJson(
           end.offset(),
           end.producerEpoch(),
-          end.coordinatorEpoch() < 0 ? null : end.coordinatorEpoch(),
-          end.timestampMs() < 0 ? null : end.timestampMs());
+          /* coordinatorEpoch= */ end.coordinatorEpoch() < 0 ? null : end.coordinatorEpoch(),
+          /* timestampMs= */ end.timestampMs() < 0 ? null : end.timestampMs());
     }
   }
 

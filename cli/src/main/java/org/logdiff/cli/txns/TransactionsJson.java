@@ -44,25 +44,29 @@ public record TransactionsJson(
     return new TransactionsJson(
         SCHEMA,
         tool,
-        report.partition().orElse(null),
-        report.replica().map(ReplicaOffsetsJson::of).orElse(null),
-        report.totals().map(TotalsJson::of).orElse(null),
-        report.transactions().stream().map(TransactionJson::of).toList(),
-        report.notListed(),
-        report.standstill().map(StandstillJson::of).orElse(null),
-        report.coordinator().stream().map(CoordinatorJson::of).toList(),
-        report
+        /* partition= */ report.partition().orElse(null),
+        /* replica= */ report.replica().map(ReplicaOffsetsJson::of).orElse(null),
+        /* totals= */ report.totals().map(TotalsJson::of).orElse(null),
+        /* transactions= */ report.transactions().stream().map(TransactionJson::of).toList(),
+        /* transactionsNotListed= */ report.notListed(),
+        /* standstill= */ report.standstill().map(StandstillJson::of).orElse(null),
+        /* coordinator= */ report.coordinator().stream().map(CoordinatorJson::of).toList(),
+        /* sibling= */ report
             .sibling()
             .map(word ->
                 new SiblingJson(
-                    word.isCommit() ? "commit" : "abort", word.text(), word.assumptions()))
+                    /* outcome= */ word.isCommit() ? "commit" : "abort",
+                    /* statement= */ word.text(),
+                    word.assumptions()))
             .orElse(null),
-        report.fates().open().stream().map(OutlookJson::of).toList(),
-        report.fates().aborts().stream().map(abort -> AbortJson.of(abort, null)).toList(),
-        LostMarkerJson.of(report.fates().lostMarkers()),
-        PlanJson.of(result.plan()),
+        /* open= */ report.fates().open().stream().map(OutlookJson::of).toList(),
+        /* aborts= */ report.fates().aborts().stream()
+            .map(abort -> AbortJson.of(abort, null))
+            .toList(),
+        /* lostMarkers= */ LostMarkerJson.of(report.fates().lostMarkers()),
+        /* plan= */ PlanJson.of(result.plan()),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList());
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList());
   }
 
   /** The replica. */
@@ -81,16 +85,16 @@ public record TransactionsJson(
     static ReplicaOffsetsJson of(ListedReplica replica) {
       return new ReplicaOffsetsJson(
           replica.name(),
-          replica.directory().toString(),
-          replica.nodeId().orElse(null),
+          /* directory= */ replica.directory().toString(),
+          /* nodeId= */ replica.nodeId().orElse(null),
           replica.logStartOffset(),
           replica.logEndOffset(),
           replica.lastStableOffset(),
-          Names.orNull(replica.consumersStopAt()),
-          Names.orNull(replica.storedHighWatermark()),
+          /* consumersStopAt= */ Names.orNull(replica.consumersStopAt()),
+          /* highWatermark= */ Names.orNull(replica.storedHighWatermark()),
           replica.segments(),
           replica.bytes(),
-          Names.orNull(replica.remoteStartOffset()));
+          /* remoteStartOffset= */ Names.orNull(replica.remoteStartOffset()));
     }
   }
 
@@ -117,8 +121,8 @@ public record TransactionsJson(
           totals.open(),
           totals.loneMarkers(),
           totals.emptyControlBatches(),
-          SeenJson.of(totals.inTransactions()),
-          SeenJson.of(totals.outside()));
+          /* inTransactions= */ SeenJson.of(totals.inTransactions()),
+          /* outside= */ SeenJson.of(totals.outside()));
     }
   }
 
@@ -132,7 +136,7 @@ public record TransactionsJson(
       long nextStableOffset) {
     static StandstillJson of(Standstill standstill) {
       return new StandstillJson(
-          TransactionJson.of(standstill.transaction()),
+          /* transaction= */ TransactionJson.of(standstill.transaction()),
           standstill.records(),
           standstill.batches(),
           standstill.bytes(),
@@ -157,12 +161,19 @@ public record TransactionsJson(
           statement.producerId(),
           statement.lastEntry().transactionalId(),
           statement.lastEntry().producerEpoch(),
-          statement.lastEntry().status().name(),
+          /* state= */ statement.lastEntry().status().name(),
           statement.lastEntry().lastUpdateMs(),
-          statement.outcome().map(o -> o.isCommit() ? "commit" : "abort").orElse(null),
-          statement.outcome().flatMap(o -> o.markerTime()).map(t -> t.decidedMs()).orElse(null),
-          statement.outcome().map(o -> o.assumptions()).orElse(List.of()),
-          statement.markerBeforeData().orElse(null));
+          /* outcome= */ statement
+              .outcome()
+              .map(o -> o.isCommit() ? "commit" : "abort")
+              .orElse(null),
+          /* decidedMs= */ statement
+              .outcome()
+              .flatMap(o -> o.markerTime())
+              .map(t -> t.decidedMs())
+              .orElse(null),
+          /* assumptions= */ statement.outcome().map(o -> o.assumptions()).orElse(List.of()),
+          /* markerBeforeData= */ statement.markerBeforeData().orElse(null));
     }
   }
 

@@ -22,13 +22,15 @@ public record WholeTransactionsJson(
     List<NotExaminedJson> notExamined) {
   public static WholeTransactionsJson of(WholeTransactionsReport report, ToolJson tool) {
     return new WholeTransactionsJson(
-        "logdiff-producer/1",
+        /* schema= */ "logdiff-producer/1",
         tool,
-        report.transactions().stream().map(whole -> WholeJson.of(whole, report.fates())).toList(),
-        report.notListed(),
-        LostMarkerJson.of(report.fates().lostMarkers()),
+        /* transactions= */ report.transactions().stream()
+            .map(whole -> WholeJson.of(whole, report.fates()))
+            .toList(),
+        /* transactionsNotListed= */ report.notListed(),
+        /* lostMarkers= */ LostMarkerJson.of(report.fates().lostMarkers()),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList());
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList());
   }
 
   record WholeJson(
@@ -45,16 +47,16 @@ public record WholeTransactionsJson(
       return new WholeJson(
           whole.producerId(),
           whole.producerEpoch(),
-          Names.of(whole.outcome()),
+          /* outcome= */ Names.of(whole.outcome()),
           whole.endedMs(),
-          whole.isByEpoch() ? "epoch" : "clocks",
-          whole.isByOrder(),
-          new Atomicity(fates).isNotAtomic(whole),
-          fates
+          /* joinedBy= */ whole.isByEpoch() ? "epoch" : "clocks",
+          /* confirmedByOrder= */ whole.isByOrder(),
+          /* holdsInPart= */ new Atomicity(fates).isNotAtomic(whole),
+          /* abortCause= */ fates
               .causeOf(whole.producerId(), whole.producerEpoch(), whole.endedMs())
               .map(AbortJson.CauseJson::of)
               .orElse(null),
-          whole.parts().stream()
+          /* parts= */ whole.parts().stream()
               .map(part -> PartJson.of(part, whole.producerId(), fates))
               .toList());
     }
@@ -72,11 +74,11 @@ public record WholeTransactionsJson(
       return new PartJson(
           part.partition(),
           part.replica(),
-          Names.of(part.data()),
+          /* data= */ Names.of(part.data()),
           part.firstTimestampMs(),
-          Names.of(part.outcome()),
+          /* outcome= */ Names.of(part.outcome()),
           part.endOffset(),
-          part.outcome() == Outcome.OPEN && part.data() != null
+          /* open= */ part.outcome() == Outcome.OPEN && part.data() != null
               ? fates
                   .outlookOf(part.partition(), producerId, part.data().last())
                   .map(OutlookJson::of)

@@ -44,30 +44,32 @@ public record UsageJson(
     return new UsageJson(
         SCHEMA,
         tool,
-        report.broker() == null ? null : report.broker().name(),
-        report.broker() == null ? null : report.broker().nodeId(),
-        report.logDirs().stream().map(Path::toString).toList(),
+        /* broker= */ report.broker() == null ? null : report.broker().name(),
+        /* nodeId= */ report.broker() == null ? null : report.broker().nodeId(),
+        /* logDirs= */ report.logDirs().stream().map(Path::toString).toList(),
         report.atMs(),
-        Names.hyphenated(report.clock()),
+        /* clock= */ Names.hyphenated(report.clock()),
         report.bytes(),
-        report.sum(DirectoryUsage::excessBytes),
-        report.sum(DirectoryUsage::preallocatedBytes),
-        report.byLogDir().stream()
-            .map(each -> new LogDirJson(each.path().toString(), each.bytes(), each.excessBytes()))
+        /* excessBytes= */ report.sum(DirectoryUsage::excessBytes),
+        /* preallocatedBytes= */ report.sum(DirectoryUsage::preallocatedBytes),
+        /* logDirUsage= */ report.byLogDir().stream()
+            .map(each ->
+                new LogDirJson(
+                    /* path= */ each.path().toString(), each.bytes(), each.excessBytes()))
             .toList(),
-        report.topics().stream()
+        /* topics= */ report.topics().stream()
             .map(topic ->
                 new TopicUsageJson(
-                    topic.name(),
+                    /* topic= */ topic.name(),
                     topic.bytes(),
                     topic.excessBytes(),
-                    topic.directories().stream()
+                    /* directories= */ topic.directories().stream()
                         .map(each -> DirectoryJson.of(each, keys))
                         .toList()))
             .toList(),
-        PlanJson.of(report.plan()),
+        /* plan= */ PlanJson.of(report.plan()),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList(),
         report.isDeep());
   }
 
@@ -97,27 +99,30 @@ public record UsageJson(
           .forEach(value -> assumed.put(value.key().kafkaName(), value.text()));
       return new DirectoryJson(
           usage.name(),
-          usage.path().toString(),
-          usage.logDir().toString(),
+          /* path= */ usage.path().toString(),
+          /* logDir= */ usage.logDir().toString(),
           usage.bytes(),
           usage.excessBytes(),
           usage.isExcessKnown(),
           usage.preallocatedBytes(),
-          usage.expiry().map(RetentionJson::of).orElse(null),
-          usage.compaction().map(state -> CompactionJson.of(state, keys)).orElse(null),
-          usage.obstacles().stream()
+          /* retention= */ usage.expiry().map(RetentionJson::of).orElse(null),
+          /* compaction= */ usage
+              .compaction()
+              .map(state -> CompactionJson.of(state, keys))
+              .orElse(null),
+          /* obstacles= */ usage.obstacles().stream()
               .map(each ->
                   new ReasonJson(
                       each.kind().id(),
                       each.bytes(),
                       each.why(),
                       each.outlook(),
-                      Names.orNull(each.offset()),
-                      Names.orNull(each.endsAtMs())))
+                      /* offset= */ Names.orNull(each.offset()),
+                      /* endsAtMs= */ Names.orNull(each.endsAtMs())))
               .toList(),
           assumed,
           usage.unknownFiles(),
-          usage.partition().map(Object::toString).orElse(null));
+          /* partition= */ usage.partition().map(Object::toString).orElse(null));
     }
   }
 
@@ -133,9 +138,9 @@ public record UsageJson(
           expiry.beyondBytes(),
           expiry.dueBytes(),
           expiry.dueByNowBytes(),
-          Names.orNull(expiry.nextMs()),
+          /* nextMs= */ Names.orNull(expiry.nextMs()),
           expiry.nextBytes(),
-          Names.orNull(expiry.emptyMs()));
+          /* emptyMs= */ Names.orNull(expiry.emptyMs()));
     }
   }
 
@@ -143,8 +148,8 @@ public record UsageJson(
     static CompactionJson of(Compaction state, KeyDisclosure keys) {
       return new CompactionJson(
           state.uncompactedBytes(),
-          Names.orNull(state.nextPassMs()),
-          state.records().map(read -> RecordsJson.of(read, keys)).orElse(null));
+          /* nextPassMs= */ Names.orNull(state.nextPassMs()),
+          /* records= */ state.records().map(read -> RecordsJson.of(read, keys)).orElse(null));
     }
   }
 
@@ -162,7 +167,9 @@ public record UsageJson(
           read.supersededBytes(),
           read.isLowerBound(),
           read.nextPassFreesBytes(),
-          read.heaviest().stream().map(weight -> WeightJson.of(weight, keys)).toList());
+          /* heaviest= */ read.heaviest().stream()
+              .map(weight -> WeightJson.of(weight, keys))
+              .toList());
     }
   }
 
@@ -172,10 +179,10 @@ public record UsageJson(
       Optional<String> text = WellFormedText.of(weight.name());
       boolean isShown = keys.shows(weight.name());
       return new WeightJson(
-          weight.owner().map(Names::hyphenated).orElse("key"),
-          keys.digestOrNull(weight.name()),
-          isShown ? text.orElse(null) : null,
-          isShown && text.isEmpty()
+          /* of= */ weight.owner().map(Names::hyphenated).orElse("key"),
+          /* hash= */ keys.digestOrNull(weight.name()),
+          /* text= */ isShown ? text.orElse(null) : null,
+          /* base64= */ isShown && text.isEmpty()
               ? Base64.getEncoder().encodeToString(weight.name().toArray())
               : null,
           weight.records(),

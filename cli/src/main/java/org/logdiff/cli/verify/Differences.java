@@ -1,6 +1,5 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the fields in which a report differs from a new report on the same files. */
 final class Differences {
@@ -160,9 +160,9 @@ final class Differences {
     }
     if (value.isObject() && now.isObject()) {
       Set<String> fields = new LinkedHashSet<>();
-      value.fieldNames().forEachRemaining(fields::add);
+      value.propertyNames().forEach(fields::add);
       if (isOfThisBuild) { // a report of an earlier build lacks the later fields
-        now.fieldNames().forEachRemaining(fields::add);
+        now.propertyNames().forEach(fields::add);
       }
       if (!isOfThisBuild
           && (isAmongTheCandidates(value.path("offset"), now) || hasFewerCandidates(value, now))) {
@@ -180,8 +180,8 @@ final class Differences {
       } else {
         compareInOrder(path, then, now);
       }
-    } else if (value.isTextual() && now.isTextual()
-        ? !relocation.isSame(value.textValue(), now.textValue())
+    } else if (value.isString() && now.isString()
+        ? !relocation.isSame(value.stringValue(null), now.stringValue(null))
         : !value.equals(now)
             && (isOfThisBuild || !now.isMissingNode() || JUDGEMENT.contains(path))) {
       found.add(new Problem(then.pointer(), contrast(value, now)));
@@ -196,8 +196,8 @@ final class Differences {
             .path("candidateOffsets")
             .valueStream()
             .anyMatch(range ->
-                range.path(0).asLong() <= offset.asLong()
-                    && offset.asLong() <= range.path(1).asLong());
+                range.path(0).asLong(0) <= offset.asLong(0)
+                    && offset.asLong(0) <= range.path(1).asLong(0));
   }
 
   /** Another build may have left more offsets open than this one. */
@@ -216,8 +216,8 @@ final class Differences {
   private static boolean includes(JsonNode wider, JsonNode range) {
     return wider.isArray()
         && range.isArray()
-        && wider.path(0).asLong() <= range.path(0).asLong()
-        && range.path(1).asLong() <= wider.path(1).asLong();
+        && wider.path(0).asLong(0) <= range.path(0).asLong(0)
+        && range.path(1).asLong(0) <= wider.path(1).asLong(0);
   }
 
   private static boolean isIndexEntry(DocumentNode exhibit) {
@@ -266,10 +266,11 @@ final class Differences {
     return switch (path) {
       case "/notExamined" ->
           entry.isObject()
-              && !entry.path("leavesVerdictOpen").booleanValue()
-              && (entry.path("remark").booleanValue() || entry.path("what").asText().contains("/"));
+              && !entry.path("leavesVerdictOpen").booleanValue(false)
+              && (entry.path("remark").booleanValue(false)
+                  || entry.path("what").asString("").contains("/"));
       case "/partitions/coverage/unknownEvidence" ->
-          entry.path("kind").asText().equals("file-times");
+          entry.path("kind").asString("").equals("file-times");
       default -> false;
     };
   }
@@ -279,7 +280,7 @@ final class Differences {
     Map<String, Deque<JsonNode>> today = new LinkedHashMap<>();
     for (JsonNode element : now) {
       today
-          .computeIfAbsent(element.path(identifier).asText(), any -> new ArrayDeque<>())
+          .computeIfAbsent(element.path(identifier).asString(""), any -> new ArrayDeque<>())
           .add(element);
     }
     for (DocumentNode element : then.elements()) {
@@ -312,13 +313,13 @@ final class Differences {
     return path.equals("/partitions/findings")
         || path.equals("/losses")
         || (path.equals("/partitions")
-            && (!element.path("verdict").asText().equals("consistent")
+            && (!element.path("verdict").asString("").equals("consistent")
                 || !element.path("findings").isEmpty()));
   }
 
   private static String name(JsonNode element, String identifier) {
-    return (element.has("id") ? element.path("id").asText() + " " : "")
-        + element.path(identifier).asText();
+    return (element.has("id") ? element.path("id").asString("") + " " : "")
+        + element.path(identifier).asString("");
   }
 
   /** Plans change between builds, but a step that destroys data must still be advised today. */
@@ -339,7 +340,7 @@ final class Differences {
         action
             .each("partitions")
             .forEach(partition ->
-                steps.put(partition.pointer(), nameOf(action, partition.node().asText())));
+                steps.put(partition.pointer(), nameOf(action, partition.node().asString(""))));
       }
     }
     for (DocumentNode step : DocumentNode.root(document).member("plan").each("steps")) {

@@ -1,6 +1,5 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -16,6 +15,7 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.format.batch.BatchChecksum;
 import org.logdiff.format.batch.RecordBatchHeader;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Holds a document against itself: bytes against hashes and headers, offsets against candidates.
@@ -54,7 +54,7 @@ final class DocumentCheck {
       finding(loss);
       blame(loss, List.of(loss), "correct");
     }
-    String verdict = document.path("verdict").asText();
+    String verdict = document.path("verdict").asString("");
     if (hasError && verdict.equals("consistent")) {
       problem(
           DocumentNode.root(document),
@@ -65,15 +65,16 @@ final class DocumentCheck {
   /** No replica is both wrong and correct, and a correct one has lost nothing. */
   private void blame(DocumentNode partition, List<DocumentNode> findings, String correct) {
     Set<String> faulty = new HashSet<>();
-    partition.each("wrong").forEach(name -> faulty.add(name.node().asText()));
+    partition.each("wrong").forEach(name -> faulty.add(name.node().asString("")));
     for (DocumentNode finding : findings) {
       if (finding.text("id").startsWith("lost-") && finding.text("severity").equals("error")) {
         faulty.add(finding.text("replica"));
       }
     }
     for (DocumentNode name : partition.each(correct)) {
-      if (faulty.contains(name.node().asText())) {
-        problem(name, "the report calls " + name.node().asText() + " correct, and also blames it");
+      if (faulty.contains(name.node().asString(""))) {
+        problem(
+            name, "the report calls " + name.node().asString("") + " correct, and also blames it");
       }
     }
   }
@@ -95,8 +96,8 @@ final class DocumentCheck {
     }
     JsonNode batchLength = exhibit.node().path("header").path("batchLength");
     if (batchLength.isNumber()
-        && batchLength.longValue() + RecordBatchHeader.LOG_OVERHEAD_BYTES
-            != exhibit.node().path("length").longValue()) {
+        && batchLength.longValue(0) + RecordBatchHeader.LOG_OVERHEAD_BYTES
+            != exhibit.node().path("length").longValue(0)) {
       problem(exhibit.member("length"), "it is not the length of the batch");
     }
   }
@@ -122,13 +123,13 @@ final class DocumentCheck {
     JsonNode offset = finding.node().path("offset");
     if (offset.isIntegralNumber()
         && !candidates.isEmpty()
-        && candidates.stream().noneMatch(range -> contains(range.node(), offset.longValue()))) {
-      problem(finding, "its offset " + offset.longValue() + " is not one of its candidateOffsets");
+        && candidates.stream().noneMatch(range -> contains(range.node(), offset.longValue(0)))) {
+      problem(finding, "its offset " + offset.longValue(0) + " is not one of its candidateOffsets");
     }
   }
 
   private static boolean contains(JsonNode range, long offset) {
-    return range.path(0).longValue() <= offset && offset <= range.path(1).longValue();
+    return range.path(0).longValue(0) <= offset && offset <= range.path(1).longValue(0);
   }
 
   private void exhibit(DocumentNode exhibit) {
@@ -143,7 +144,7 @@ final class DocumentCheck {
       return;
     }
     int before = problems.size();
-    if (bytes.length != exhibit.node().path("length").longValue()) {
+    if (bytes.length != exhibit.node().path("length").longValue(0)) {
       problem(exhibit, "it has " + bytes.length + " bytes, which differs from its stated length");
     }
     if (!digest.of(bytes).equals(exhibit.text("sha256"))) {

@@ -1,9 +1,9 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A node of a document and where it is.
@@ -36,7 +36,7 @@ record DocumentNode(String pointer, JsonNode node) {
 
   /** Empty if it is missing or null. */
   String text(String field) {
-    return node.hasNonNull(field) ? node.path(field).asText() : "";
+    return node.hasNonNull(field) ? node.path(field).asString("") : "";
   }
 
   /** Of a partition: its findings and its readers. */

@@ -1,9 +1,9 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * logdiff 0.3.0 and earlier took a log dir such as {@code kafka-0} for a partition, and left its
@@ -17,7 +17,7 @@ final class EarlierRedaction {
     JsonNode copy = document.deepCopy();
     for (String field : List.of("directory", "file")) {
       for (JsonNode owner : copy.findParents(field)) {
-        String[] path = owner.path(field).asText().split("/", -1);
+        String[] path = owner.path(field).asString("").split("/", -1);
         if (path.length == 3
             && (LogDirFiles.isOne(path[2]) || PartitionDirectoryName.parse(path[2]).isPresent())) {
           ((ObjectNode) owner).put(field, path[0] + "/" + path[2]);

@@ -1,12 +1,12 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import java.util.List;
 import org.logdiff.cli.compare.json.IncidentJson;
+import tools.jackson.databind.JsonNode;
 
 /** Holds documents against JSON Schemas, in doubt against that of evidence. */
 final class EvidenceSchema {
@@ -27,7 +27,7 @@ final class EvidenceSchema {
   }
 
   static boolean isIncident(JsonNode document) {
-    return IncidentJson.SCHEMA.equals(document.path("schema").textValue());
+    return IncidentJson.SCHEMA.equals(document.path("schema").stringValue(null));
   }
 
   /** By another schema. */

@@ -1,6 +1,5 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.format.layout.LogDirectory;
 import org.logdiff.format.layout.PartitionDirectoryName;
+import tools.jackson.databind.JsonNode;
 
 /** Holds a document against the files that it speaks of, wherever they are now. */
 final class FilesCheck {
@@ -73,7 +73,7 @@ final class FilesCheck {
       Map<String, Integer> nodeIds = new HashMap<>();
       for (DocumentNode replica : partition.each("replicas")) {
         if (replica.node().hasNonNull("nodeId")) {
-          nodeIds.put(replica.text("name"), replica.node().path("nodeId").intValue());
+          nodeIds.put(replica.text("name"), replica.node().path("nodeId").intValue(0));
         }
       }
       allNodeIds.putAll(nodeIds);
@@ -81,7 +81,7 @@ final class FilesCheck {
         Optional<Integer> nodeId = Optional.ofNullable(nodeIds.get(replica.text("name")));
         for (DocumentNode file : replica.each("files")) {
           if (!file.text("sha256").isEmpty()) {
-            long length = file.node().path("size").longValue();
+            long length = file.node().path("size").longValue(0);
             files += check(file, file.text("path"), nodeId, 0, length, true) ? 1 : 0;
           }
         }
@@ -100,8 +100,8 @@ final class FilesCheck {
   /** Without a hash, only the range and the header can be checked. */
   private void exhibit(DocumentNode exhibit, Map<String, Integer> nodeIds) {
     Optional<Integer> nodeId = Optional.ofNullable(nodeIds.get(exhibit.text("replica")));
-    long position = exhibit.node().path("position").longValue();
-    long length = exhibit.node().path("length").longValue();
+    long position = exhibit.node().path("position").longValue(0);
+    long length = exhibit.node().path("length").longValue(0);
     exhibits += check(exhibit, exhibit.text("file"), nodeId, position, length, false) ? 1 : 0;
   }
 

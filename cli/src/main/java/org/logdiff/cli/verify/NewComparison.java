@@ -1,7 +1,5 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -36,6 +34,8 @@ import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.cli.output.redact.Redaction;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Compares the replicas again as a report says they were compared, and writes a new report. */
 final class NewComparison implements Verifier.Comparer {
@@ -64,8 +64,8 @@ final class NewComparison implements Verifier.Comparer {
   @Override
   public JsonNode compare(
       JsonNode document, RecordedRequest request, List<List<Path>> brokers, boolean hasAllHashes) {
-    BrokerNames names = BrokerNames.byNodeId(document.path("isRedacted").booleanValue());
-    Optional<Salt> secret = salt.filter(any -> document.path("isRedacted").booleanValue());
+    BrokerNames names = BrokerNames.byNodeId(document.path("isRedacted").booleanValue(false));
+    Optional<Salt> secret = salt.filter(any -> document.path("isRedacted").booleanValue(false));
     ReportRecipe recipe = request.recipe(brokers, config, logs, names);
     boolean isIncident = EvidenceSchema.isIncident(document);
     Redaction redaction = request.redaction(brokers, secret, names);
@@ -122,7 +122,7 @@ final class NewComparison implements Verifier.Comparer {
   /** Gives each finding of the new report its earlier fingerprint, if the document has that. */
   private static void useEarlierFingerprints(
       JsonNode today, ComparisonReport report, JsonNode document) {
-    Set<String> stated = new HashSet<>(document.findValuesAsText("fingerprint"));
+    Set<String> stated = new HashSet<>(document.findValuesAsString("fingerprint"));
     Map<String, String> earlierByPresent = new HashMap<>();
     for (PartitionReport partition : report.partitions()) {
       EarlierFingerprints.forEach(
@@ -134,7 +134,7 @@ final class NewComparison implements Verifier.Comparer {
           });
     }
     for (JsonNode owner : today.findParents("fingerprint")) {
-      String earlier = earlierByPresent.get(owner.path("fingerprint").asText());
+      String earlier = earlierByPresent.get(owner.path("fingerprint").asString(""));
       if (earlier != null) {
         ((ObjectNode) owner).put("fingerprint", earlier);
       }
@@ -153,7 +153,7 @@ final class NewComparison implements Verifier.Comparer {
               .flatMap(each -> EarlierFingerprints.of(each.findings()).stream())
               .filter(fingerprint -> !listed.contains(fingerprint))
               .toList();
-      if (others.size() == partition.node().path("findingsKnown").longValue()) {
+      if (others.size() == partition.node().path("findingsKnown").longValue(0)) {
         known.addAll(others);
       }
     }
@@ -164,7 +164,7 @@ final class NewComparison implements Verifier.Comparer {
   private static Instant startOf(JsonNode document) {
     try {
       return Instant.ofEpochMilli(
-          Instant.parse(document.at("/run/startedAt").asText()).toEpochMilli());
+          Instant.parse(document.at("/run/startedAt").asString("")).toEpochMilli());
     } catch (DateTimeParseException | ArithmeticException e) {
       return Instant.now();
     }

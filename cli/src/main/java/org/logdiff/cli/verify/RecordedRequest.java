@@ -1,6 +1,5 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -33,6 +32,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads from a report what its comparison was asked. The reports of earlier releases have no field
@@ -140,15 +140,15 @@ final class RecordedRequest {
 
   /** The commands of a redacted report repeat no option. */
   List<String> repeatedOptions() {
-    return document.path("isRedacted").booleanValue() ? List.of() : texts("/request/options");
+    return document.path("isRedacted").booleanValue(false) ? List.of() : texts("/request/options");
   }
 
   private List<String> texts(String pointer) {
-    return document.at(pointer).valueStream().map(JsonNode::asText).toList();
+    return document.at(pointer).valueStream().map(each -> each.asString("")).toList();
   }
 
   private boolean hasHiddenValue(List<String> words, int index) {
-    return document.path("isRedacted").booleanValue()
+    return document.path("isRedacted").booleanValue(false)
         && (words.get(index).endsWith("=" + Redaction.HIDDEN)
             || (words.get(index).matches("-[pct]|--(partition|topic|config|away|max-keys|reveal)")
                 && index + 1 < words.size()
@@ -172,11 +172,11 @@ final class RecordedRequest {
   /** The nodes whose directories the comparison had, as far as the report says. */
   Set<Integer> nodeIds() {
     Set<Integer> nodeIds = new TreeSet<>();
-    document.at("/request/nodeIds").forEach(nodeId -> nodeIds.add(nodeId.intValue()));
+    document.at("/request/nodeIds").forEach(nodeId -> nodeIds.add(nodeId.intValue(0)));
     DocumentNode.root(document).each("partitions").stream()
         .flatMap(partition -> partition.each("replicas").stream())
         .filter(replica -> replica.node().hasNonNull("nodeId"))
-        .forEach(replica -> nodeIds.add(replica.node().path("nodeId").intValue()));
+        .forEach(replica -> nodeIds.add(replica.node().path("nodeId").intValue(0)));
     return nodeIds;
   }
 
@@ -196,7 +196,7 @@ final class RecordedRequest {
           "the report was made with --broker-logs; give the same logs with --broker-logs here");
     }
     GivenConfig settings = given.orElseGet(this::recordedConfig);
-    int partitionDirectories = document.at("/request/partitionDirectories").intValue();
+    int partitionDirectories = document.at("/request/partitionDirectories").intValue(0);
     if (hasRequest()
         && partitionDirectories != ReportRecipe.partitionDirectoriesIn(view, brokers)) {
       lacking.add(
@@ -213,7 +213,7 @@ final class RecordedRequest {
             .listedFindings(Math.max(1, maxKeys))
             .exhibitBytes(evidence.showsValues())
             .manifest(evidence.wantsManifest())
-            .namesNodes(document.path("isRedacted").booleanValue())
+            .namesNodes(document.path("isRedacted").booleanValue(false))
             .config(logs.map(settings::withBrokerLogs).orElse(settings))
             .ignoresIds(ignoresIds)
             .build()

@@ -1,16 +1,15 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Makes a schema self-contained. Each definition that the schema refers to in another file, as in
@@ -37,16 +36,12 @@ final class SchemaAssembly {
    * @param sources returns the text of a file, given its path relative to {@code docs/schema}
    */
   static String of(String fileName, UnaryOperator<String> sources) {
-    try {
-      return print(new SchemaAssembly(sources).assemble(fileName));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the schema " + fileName + " cannot be assembled", e);
-    }
+    return print(new SchemaAssembly(sources).assemble(fileName));
   }
 
-  private JsonNode assemble(String fileName) throws JsonProcessingException {
+  private JsonNode assemble(String fileName) {
     JsonNode schema = read(fileName);
-    schema.path("$defs").fieldNames().forEachRemaining(name -> origins.put(name, fileName));
+    schema.path("$defs").propertyNames().forEach(name -> origins.put(name, fileName));
     resolveReferences(schema, fileName);
     if (!copies.isEmpty()) {
       schema.withObjectProperty("$defs").setAll(copies);
@@ -54,9 +49,9 @@ final class SchemaAssembly {
     return schema;
   }
 
-  private void resolveReferences(JsonNode node, String file) throws JsonProcessingException {
-    if (node instanceof ObjectNode object && object.path("$ref").isTextual()) {
-      URI target = URI.create(file).resolve(object.get("$ref").textValue());
+  private void resolveReferences(JsonNode node, String file) {
+    if (node instanceof ObjectNode object && object.path("$ref").isString()) {
+      URI target = URI.create(file).resolve(object.get("$ref").stringValue(null));
       copy(target);
       object.put("$ref", "#" + target.getFragment());
     }
@@ -65,7 +60,7 @@ final class SchemaAssembly {
     }
   }
 
-  private void copy(URI target) throws JsonProcessingException {
+  private void copy(URI target) {
     String file = target.getPath();
     String pointer = String.valueOf(target.getFragment());
     if (!pointer.startsWith(DEFINITIONS) || read(file).at(pointer).isMissingNode()) {
@@ -82,23 +77,23 @@ final class SchemaAssembly {
     }
   }
 
-  private JsonNode read(String file) throws JsonProcessingException {
+  private JsonNode read(String file) {
     if (!files.containsKey(file)) {
       files.put(file, MAPPER.readTree(sources.apply(file)));
     }
     return files.get(file);
   }
 
-  private static String print(JsonNode schema) throws JsonProcessingException {
+  private static String print(JsonNode schema) {
     DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
     DefaultPrettyPrinter printer =
         new DefaultPrettyPrinter(
                 Separators.createDefaultInstance()
-                    .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                    .withObjectNameValueSpacing(Separators.Spacing.AFTER)
                     .withObjectEmptySeparator("")
                     .withArrayEmptySeparator(""))
             .withObjectIndenter(indenter)
             .withArrayIndenter(indenter);
-    return MAPPER.writer(printer).writeValueAsString(schema) + "\n";
+    return MAPPER.writer().with(printer).writeValueAsString(schema) + "\n";
   }
 }

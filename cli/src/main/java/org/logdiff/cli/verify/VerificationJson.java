@@ -28,10 +28,12 @@ public record VerificationJson(
     return new VerificationJson(
         SCHEMA,
         tool,
-        verification.problems().isEmpty(),
-        verification.problems().stream().map(ProblemJson::of).toList(),
-        verification.notChecked().stream().map(ProblemJson::of).toList(),
-        verification.judgedDifferently().stream().map(ProblemJson::of).toList(),
+        /* holds= */ verification.problems().isEmpty(),
+        /* problems= */ verification.problems().stream().map(ProblemJson::of).toList(),
+        /* notChecked= */ verification.notChecked().stream().map(ProblemJson::of).toList(),
+        /* judgedDifferently= */ verification.judgedDifferently().stream()
+            .map(ProblemJson::of)
+            .toList(),
         verification.exhibits(),
         verification.exhibitsInDocument(),
         verification.exhibitsInFiles(),
@@ -39,7 +41,7 @@ public record VerificationJson(
         verification.filesInManifest(),
         verification.findings(),
         verification.findingsReproduced(),
-        Names.hyphenated(verification.outcome()),
+        /* outcome= */ Names.hyphenated(verification.outcome()),
         verification.notes());
   }
 

@@ -1,6 +1,5 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,6 +20,7 @@ import org.logdiff.cli.output.key.Salt;
 import org.logdiff.cli.output.redact.Pseudonyms;
 import org.logdiff.format.disk.EvidenceView;
 import picocli.CommandLine.ParameterException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks one report: against its schema, against itself and, given directories, against the files
@@ -57,10 +57,10 @@ final class Verifier {
     this.view = view;
     JsonNode tool = document.path("tool");
     this.isOfThisBuild =
-        today.version().equals(tool.path("version").textValue())
-            && Objects.equals(today.build(), tool.path("build").textValue());
+        today.version().equals(tool.path("version").stringValue(null))
+            && Objects.equals(today.build(), tool.path("build").stringValue(null));
     this.document = document;
-    this.salt = salt.filter(any -> document.path("isRedacted").booleanValue());
+    this.salt = salt.filter(any -> document.path("isRedacted").booleanValue(false));
   }
 
   /**
@@ -78,7 +78,7 @@ final class Verifier {
       notChecked.add(new Problem("", "the content, because the report does not match its schema"));
     } else {
       inside.check(document);
-      if (!brokers.isEmpty() && document.path("isRedacted").booleanValue() && salt.isEmpty()) {
+      if (!brokers.isEmpty() && document.path("isRedacted").booleanValue(false) && salt.isEmpty()) {
         notChecked.add(
             new Problem(
                 "/isRedacted",
@@ -211,7 +211,9 @@ final class Verifier {
       notes.add("The report was made with " + Words.some(request.premises(), 8) + ".");
     }
     long known =
-        partitions(document).mapToLong(each -> each.node().path("findingsKnown").longValue()).sum();
+        partitions(document)
+            .mapToLong(each -> each.node().path("findingsKnown").longValue(0))
+            .sum();
     if (known > 0) {
       notes.add(
           "The report leaves out "

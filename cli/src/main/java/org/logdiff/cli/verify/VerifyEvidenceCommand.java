@@ -1,8 +1,5 @@
 package org.logdiff.cli.verify;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +25,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.databind.JsonNode;
 
 /** Checks evidence that somebody else has gathered. */
 @Command(
@@ -127,7 +127,7 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
                     settings,
                     brokerLogs.given(
                         spec.commandLine(),
-                        read.path("isRedacted").booleanValue(),
+                        read.path("isRedacted").booleanValue(false),
                         console::complain)));
     if (!unread.isEmpty()) {
       unread.failures().forEach(console::complain);
@@ -157,7 +157,7 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
         return read;
       }
       console.complain(document + " is not a logdiff report: expected a JSON object");
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       console.complain(
           document + " is not valid JSON: " + place(e.getLocation()) + e.getOriginalMessage());
     } catch (IOException e) {
@@ -167,7 +167,7 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
   }
 
   /** Where the parser stopped; nothing if it does not say, as when values nest too deeply. */
-  private static String place(JsonLocation location) {
+  private static String place(TokenStreamLocation location) {
     return location == null
         ? ""
         : "line %d, column %d: ".formatted(location.getLineNr(), location.getColumnNr());

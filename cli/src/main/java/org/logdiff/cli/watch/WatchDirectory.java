@@ -1,9 +1,5 @@
 package org.logdiff.cli.watch;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -16,6 +12,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.output.monitoring.ComparisonOutcome;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The directory {@code STATE_FILE.watch}, with the last reports and the times of the comparisons.
@@ -23,9 +25,10 @@ import org.logdiff.cli.output.monitoring.ComparisonOutcome;
  */
 final class WatchDirectory implements AutoCloseable {
   private static final ObjectMapper JSON =
-      new ObjectMapper()
+      JsonMapper.builderWithJackson2Defaults()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+          .build();
 
   private final Path path;
   private final FileChannel lock;
@@ -88,12 +91,12 @@ final class WatchDirectory implements AutoCloseable {
       try {
         JsonNode stored = JSON.readTree(file.toFile());
         if (stored.path("result") instanceof ObjectNode result && !result.has("outcome")) {
-          result.set("outcome", JSON.valueToTree(outcomeIn(result.path("metrics").asText())));
+          result.set("outcome", JSON.valueToTree(outcomeIn(result.path("metrics").asString(""))));
         }
         if (stored.isObject()) {
           return JSON.treeToValue(stored, ComparisonRecord.class);
         }
-      } catch (IOException e) {
+      } catch (JacksonException e) {
         complaints.accept(
             file + " cannot be read, so the time of the last " + kind.id() + " comparison is lost");
       }

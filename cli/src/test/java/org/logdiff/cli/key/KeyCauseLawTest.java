@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +34,7 @@ import org.logdiff.cli.output.json.JsonTree;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The cause that {@code key} names is the one that happened, as long as Kafka's cleaner has left
@@ -76,7 +76,7 @@ class KeyCauseLawTest {
     JsonNode document = run(life, key.typed);
     String context = name + document.get("answers");
     if (key.deed == Deed.DELETES_A_KEY_OF_ANOTHER_TYPE) { // the typed JSON finds both keys
-      List<String> causes = document.get("answers").findValuesAsText("cause");
+      List<String> causes = document.get("answers").findValuesAsString("cause");
       assertEquals(
           life.has(key.tombstone) ? List.of("no-tombstone", "deleted") : List.of("no-tombstone"),
           causes,
@@ -86,7 +86,7 @@ class KeyCauseLawTest {
     assertEquals(1, document.get("answers").size(), context);
     JsonNode answer = document.get("answers").get(0);
     String cause = expected(life, key);
-    assertEquals(cause, answer.get("cause").asText(), context);
+    assertEquals(cause, answer.get("cause").asString(), context);
     met.merge(cause, 1, Integer::sum);
     String details = answer.get("details").toString();
     switch (cause) {
@@ -121,7 +121,7 @@ class KeyCauseLawTest {
           assertTrue(
               document.get("removedTombstones").findParents("upToOffset").stream()
                   .anyMatch(each ->
-                      each.get("partition").asText().endsWith("-" + key.tombstone.partition())
+                      each.get("partition").asString().endsWith("-" + key.tombstone.partition())
                           && each.get("upToOffset").asLong() >= key.tombstone.offset()),
               context);
       case "deleted" -> assertEquals(0, answer.get("advice").size(), context);

@@ -1,11 +1,5 @@
 package org.logdiff.cli.oracle;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,6 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Reduces our JSON lines to what Kafka's dump tool prints, file by file. */
 final class KafkaLines {
@@ -35,7 +35,7 @@ final class KafkaLines {
       if (item.has("file")) {
         StringBuilder section =
             sections.computeIfAbsent(
-                Path.of(item.get("file").asText()), file -> new StringBuilder());
+                Path.of(item.get("file").asString()), file -> new StringBuilder());
         String reduced = reduced(item);
         if (reduced != null) {
           section.append(reduced).append('\n');
@@ -48,7 +48,7 @@ final class KafkaLines {
   }
 
   private String reduced(JsonNode item) {
-    return switch (item.get("type").asText()) {
+    return switch (item.get("type").asString()) {
       case "batch" -> batch(item);
       case "record" -> record(item);
       case "offsetIndexEntry" ->
@@ -129,21 +129,21 @@ final class KafkaLines {
     if (!key.isNull()) {
       JsonNode message = key.get("message");
       line.append(" key: {\"type\":\"")
-          .append(message.get("kind").asText())
+          .append(message.get("kind").asString())
           .append("\",\"data\":")
           .append(plain(message.get("data"), ""))
           .append("}");
     }
     if (!value.isNull()) {
       JsonNode message = value.get("message");
-      String name = message.get("name").asText();
+      String name = message.get("name").asString();
       JsonNode data = plain(message.get("data"), name);
       line.append(
           key.isNull()
               ? " payload: {\"type\":\"%s\",\"version\":%s,\"data\":%s}"
-                  .formatted(upper(name), message.get("version").asText(), data)
+                  .formatted(upper(name), message.get("version").asString(), data)
               : " payload: {\"version\":\"%s\",\"data\":%s}"
-                  .formatted(message.get("version").asText(), data));
+                  .formatted(message.get("version").asString(), data));
     } else {
       line.append(" payload: <DELETE>");
     }
@@ -169,7 +169,7 @@ final class KafkaLines {
       node.forEach(element -> array.add(plain(element, message)));
       return array;
     }
-    return node.isTextual() ? TextNode.valueOf(node.asText()) : node;
+    return node.isString() ? StringNode.valueOf(node.asString()) : node;
   }
 
   private static String upper(String camelCase) {
@@ -177,14 +177,14 @@ final class KafkaLines {
   }
 
   private static String control(JsonNode item) {
-    String type = item.get("control").get("type").asText();
+    String type = item.get("control").get("type").asString();
     JsonNode message = item.get("value").path("message");
     return switch (type) {
       case "COMMIT", "ABORT" ->
           " endTxnMarker: "
               + type
               + " coordinatorEpoch: "
-              + item.get("control").get("coordinatorEpoch").asText();
+              + item.get("control").get("coordinatorEpoch").asString();
       case "LEADER_CHANGE" -> " LeaderChange: " + plain(message.get("data"), "");
       case "SNAPSHOT_HEADER" -> " SnapshotHeader " + plain(message.get("data"), "");
       case "SNAPSHOT_FOOTER" -> " SnapshotFooter " + plain(message.get("data"), "");
@@ -224,21 +224,21 @@ final class KafkaLines {
   }
 
   private static String optional(JsonNode value) {
-    return value.isNull() ? "OptionalLong.empty" : "OptionalLong[" + value.asText() + "]";
+    return value.isNull() ? "OptionalLong.empty" : "OptionalLong[" + value.asString() + "]";
   }
 
   private static String text(JsonNode item, String name) {
-    return item.get(name).asText();
+    return item.get(name).asString();
   }
 
   private static String size(JsonNode bytes) {
-    return bytes.isNull() ? "-1" : bytes.get("size").asText();
+    return bytes.isNull() ? "-1" : bytes.get("size").asString();
   }
 
   private static String string(JsonNode bytes) {
     return bytes.has("text")
-        ? bytes.get("text").asText()
+        ? bytes.get("text").asString()
         : new String(
-            Base64.getDecoder().decode(bytes.get("base64").asText()), StandardCharsets.UTF_8);
+            Base64.getDecoder().decode(bytes.get("base64").asString()), StandardCharsets.UTF_8);
   }
 }

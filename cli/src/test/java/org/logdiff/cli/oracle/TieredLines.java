@@ -3,8 +3,6 @@ package org.logdiff.cli.oracle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Compares records of tiered storage. Kafka's tool shows them by the {@code toString} of its own
@@ -39,13 +39,13 @@ final class TieredLines {
     List<JsonNode> ours = new ArrayList<>();
     for (String line : test.out().lines().toList()) {
       JsonNode item = new ObjectMapper().readTree(line);
-      if (item.get("type").asText().equals("record")) {
+      if (item.get("type").asString().equals("record")) {
         ours.add(item.get("value").get("message"));
       }
     }
     assertEquals(theirs.size(), ours.size());
     for (int i = 0; i < ours.size(); i++) {
-      assertEquals("null", ours.get(i).get("trouble").asText());
+      assertTrue(ours.get(i).get("trouble").isNull(), ours.get(i)::toString);
       Matcher values = VALUE.matcher(theirs.get(i));
       while (values.find()) {
         Pattern ourValue = Pattern.compile("[\":]" + Pattern.quote(values.group()) + "[\",}]");

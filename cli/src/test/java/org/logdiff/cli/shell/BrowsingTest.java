@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -23,6 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What people try first in the shell. */
 class BrowsingTest {
@@ -161,7 +161,7 @@ class BrowsingTest {
             "export " + json);
     assertEquals("", result.err());
     assertEquals(
-        NOTE, new ObjectMapper().readTree(json.toFile()).at("/session/notes/0/text").asText());
+        NOTE, new ObjectMapper().readTree(json.toFile()).at("/session/notes/0/text").asString());
     String page = Files.readString(html);
     assertTrue(
         page.startsWith("<!DOCTYPE html>") && page.contains("lost; see #4711 &lt;b&gt;"), page);
@@ -192,7 +192,7 @@ class BrowsingTest {
       assertEquals(
           last.equals("on"),
           new ObjectMapper()
-              .readTree(file.toFile()).findValues("bytes").stream().anyMatch(JsonNode::isTextual));
+              .readTree(file.toFile()).findValues("bytes").stream().anyMatch(JsonNode::isString));
     }
   }
 

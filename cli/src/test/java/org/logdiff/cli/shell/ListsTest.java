@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The long form and the JSON of the shell's lists, and the hints at its prompt. */
 class ListsTest {
@@ -37,7 +37,7 @@ class ListsTest {
   }
 
   private static List<ObjectNode> ofType(List<ObjectNode> lines, String type) {
-    return lines.stream().filter(line -> line.get("type").asText().equals(type)).toList();
+    return lines.stream().filter(line -> line.get("type").asString().equals(type)).toList();
   }
 
   @ParameterizedTest
@@ -48,7 +48,7 @@ class ListsTest {
         ofType(lines(out(LOST_ABORT, "cd kafka2; inspect --json - " + options)), type);
     List<ObjectNode> listed =
         ofType(lines(out(LOST_ABORT, command)), type).stream()
-            .filter(line -> line.remove("replica").asText().equals("kafka2"))
+            .filter(line -> line.remove("replica").asString().equals("kafka2"))
             .toList();
     assertFalse(listed.isEmpty());
     assertEquals(inspected.size(), listed.size());
@@ -65,7 +65,7 @@ class ListsTest {
         ofType(lines(out(LOST_ABORT, "findings > /dev/null; markers --json")), "finding");
     assertEquals(1, lost.size());
     assertEquals(lines(out(LOST_ABORT, "findings --json lost-abort-marker")), lost);
-    assertEquals("kafka2", lost.get(0).get("replica").asText());
+    assertEquals("kafka2", lost.get(0).get("replica").asString());
   }
 
   @Test
@@ -108,20 +108,20 @@ class ListsTest {
     bytes[62] ^= 1;
     Files.write(log, bytes);
     String printed = Sessions.run(sample.directory(), 3, "cd foo-0; batches --json").out();
-    assertEquals("kafka2", ofType(lines(printed), "damaged").get(0).get("replica").asText());
+    assertEquals("kafka2", ofType(lines(printed), "damaged").get(0).get("replica").asString());
   }
 
   @Test
   void onlyADamagedBatchIsMarkedAsUnreadable(@TempDir Path folder) throws IOException {
     List<ObjectNode> batches =
         lines(out(LOST_ABORT, "batches --json")).stream()
-            .filter(line -> line.get("replica").asText().equals("kafka2"))
+            .filter(line -> line.get("replica").asString().equals("kafka2"))
             .toList();
     for (ObjectNode batch : List.of(batches.getFirst(), batches.get(1), batches.getLast())) {
-      String offset = batch.get("baseOffset").asText();
+      String offset = batch.get("baseOffset").asString();
       Sample sample =
           Samples.named(LOST_ABORT).copyTo(Files.createDirectory(folder.resolve(offset)));
-      Path name = Path.of(batch.get("file").asText()).getFileName();
+      Path name = Path.of(batch.get("file").asString()).getFileName();
       Path log = sample.brokers().get(1).resolve("foo-0").resolve(name);
       byte[] bytes = Files.readAllBytes(log);
       bytes[batch.get("position").asInt() + batch.get("size").asInt() - 1] ^= 1;
@@ -149,11 +149,12 @@ class ListsTest {
           "(?s).*\n *%s(-\\d+)? +broker %s [^\n]* %s +%s +%s +%s +%s\\s.*"
               .formatted(
                   batch.get("baseOffset"),
-                  batch.get("replica").asText().substring("kafka".length()),
-                  Position.shortened(Path.of(batch.get("file").asText()).getFileName().toString()),
+                  batch.get("replica").asString().substring("kafka".length()),
+                  Position.shortened(
+                      Path.of(batch.get("file").asString()).getFileName().toString()),
                   batch.get("position"),
                   batch.get("size"),
-                  batch.get("compresscodec").asText(),
+                  batch.get("compresscodec").asString(),
                   batch.get("partitionLeaderEpoch"));
       assertTrue(table.matches(row), batch + "\n" + table);
     }

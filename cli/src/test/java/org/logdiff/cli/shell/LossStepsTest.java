@@ -3,8 +3,6 @@ package org.logdiff.cli.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -17,6 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class LossStepsTest {
   private static final Pattern STOP = Pattern.compile("(?m)^\\S+, offset \\d+");
@@ -36,7 +36,7 @@ class LossStepsTest {
   void goesToTheRecordThatTheBrokerHasMissed(String sample) throws IOException {
     JsonNode lost =
         new ObjectMapper().readTree(Samples.named(sample).truthJson().toFile()).at("/findings/0");
-    String place = lost.path("partition").asText() + ", offset " + lost.path("offset");
+    String place = lost.path("partition").asString() + ", offset " + lost.path("offset");
     assertEquals(List.of(place), walk(sample, "next loss"));
     assertEquals(List.of(place), stops(Sessions.run(sample, "cd kafka1/foo-0; next loss")));
   }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.ObjectMapper;
 
 /** Sessions in a real terminal, driven by tmux if it is there. */
 @Tag(Effort.EXTERNAL)
@@ -90,7 +90,7 @@ class ShellInTerminalIT {
       tmux.endInput(0);
     }
     assertEquals(
-        NOTE, new ObjectMapper().readTree(file.toFile()).at("/session/notes/0/text").asText());
+        NOTE, new ObjectMapper().readTree(file.toFile()).at("/session/notes/0/text").asString());
   }
 
   @Test

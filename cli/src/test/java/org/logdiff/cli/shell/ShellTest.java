@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.cli.Program;
 import org.logdiff.cli.console.Console;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ShellTest {
   private static final String SAMPLE = "lost-abort-marker-tv2-killed-cleaned";
@@ -131,8 +131,8 @@ class ShellTest {
             .map(i -> session.path("seen").path(i).path("offset").longValue())
             .toList());
     assertEquals(4, session.path("seen").size());
-    assertEquals("kafka2/foo-0@3", session.path("marks").path(0).path("place").asText());
-    assertEquals("here it was", session.path("notes").path(0).path("text").asText());
+    assertEquals("kafka2/foo-0@3", session.path("marks").path(0).path("place").asString());
+    assertEquals("here it was", session.path("notes").path(0).path("text").asString());
     assertTrue(result.out().contains("brokers' files: 12 of 12"), result.out());
   }
 

@@ -1,7 +1,5 @@
 package org.logdiff.cli.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.cli.sweep.ServedByKafka.Served;
 import org.logdiff.samples.Sample;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What every command says about one replica, and which records each of them leaves. */
 final class Answers {
@@ -123,7 +123,7 @@ final class Answers {
       JsonNode record = JSON.readTree(line);
       records.put(
           record.path("offset").asLong(),
-          new Served(record.path("key").textValue(), record.path("value").textValue()));
+          new Served(record.path("key").stringValue(null), record.path("value").stringValue(null)));
     }
     return records;
   }

@@ -3,8 +3,6 @@ package org.logdiff.cli.sweep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +22,8 @@ import org.logdiff.cli.TestConsole;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The comparison is never greener than {@code check} about the files from which Kafka serves a
@@ -96,7 +96,7 @@ class NeverGreenerTest {
     if (Files.exists(report)) {
       for (JsonNode finding :
           new ObjectMapper().readTree(report.toFile()).findParents("severity")) {
-        ids.add(finding.path("id").asText());
+        ids.add(finding.path("id").asString());
       }
     }
     return new Answer(status, ids);

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +34,8 @@ import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * On the files of each captured sample, no command is greener or surer than the comparison, and
@@ -146,7 +146,7 @@ class OneStandardLawTest {
     if (run.status() == 0 || exported.path("complete").asBoolean()) {
       // The only copy of records that a start would truncate is complete, and says so.
       assertTrue(
-          vouchesFor(partition, Path.of(exported.path("source").asText()))
+          vouchesFor(partition, Path.of(exported.path("source").asString()))
               || exported.path("notExamined").toString().contains("truncates committed records"),
           run::text);
     }

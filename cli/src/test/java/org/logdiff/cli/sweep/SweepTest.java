@@ -3,7 +3,6 @@ package org.logdiff.cli.sweep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.logdiff.cli.sweep.ServedByKafka.Served;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Damages every file of healthy samples in turn, and holds all commands against what Kafka's own
@@ -163,13 +163,13 @@ class SweepTest {
                   .orElseThrow());
     }
     for (JsonNode finding : errors(answer)) {
-      String blamed = finding.path("replica").textValue();
+      String blamed = finding.path("replica").stringValue(null);
       // A meta.properties of another broker gives the damaged broker that broker's name.
       // A broker with two log dirs is named after its node id.
       if (blamed != null
           && !blamed.replace("node-", "kafka").contains(mishap.broker())
           && !mishap.file().equals("meta.properties")) {
-        WRONGLY_BLAMED.add(name + ": " + finding.path("id").asText() + " on " + blamed);
+        WRONGLY_BLAMED.add(name + ": " + finding.path("id").asString() + " on " + blamed);
       }
     }
     if (answer.records() == null) {
@@ -231,7 +231,7 @@ class SweepTest {
       for (JsonNode list : json.findValues(field)) {
         for (JsonNode named : list) {
           JsonNode range = named.has("offsets") ? named.get("offsets") : named;
-          if (named.path("partition").asText(partition).equals(partition)
+          if (named.path("partition").asString(partition).equals(partition)
               && range.path(range.has("first") ? "first" : "firstOffset").asLong() <= offset
               && offset <= range.path(range.has("last") ? "last" : "lastOffset").asLong()) {
             return true;
@@ -244,7 +244,7 @@ class SweepTest {
 
   private static List<JsonNode> errors(Answer answer) {
     return answer.json().findParents("severity").stream()
-        .filter(finding -> finding.path("severity").asText().equals("error"))
+        .filter(finding -> finding.path("severity").asString().equals("error"))
         .toList();
   }
 
@@ -252,7 +252,7 @@ class SweepTest {
     for (Command witness :
         List.of(Command.CHECK, Command.COMPARE, Command.START, Command.START_BESIDE)) {
       for (JsonNode error : errors(answers.of(witness))) {
-        String id = error.path("id").asText();
+        String id = error.path("id").asString();
         assertFalse(id.isEmpty());
         for (Command command : Command.values()) {
           if (answers.of(command).isGreen()
@@ -279,7 +279,7 @@ class SweepTest {
               && answer.json().path("restoredMarkers").isEmpty();
       case EXPORT, EXPORT_TOPIC ->
           OF_RECORDS.contains(id)
-              && answer.json().findValue("source").asText().contains(mishap.broker())
+              && answer.json().findValue("source").asString().contains(mishap.broker())
               && !answer.text().contains("checksum proves");
       case COMPARE -> OF_RECORDS.contains(id) && !id.equals("undecodable-batch");
       case CHECK -> OF_RECORDS.contains(id);
@@ -292,7 +292,7 @@ class SweepTest {
   private static boolean rebuildsIndex(Answer start, Mishap mishap) {
     return mishap.file().endsWith("index")
         && start.json().findParents("segments").stream()
-            .filter(log -> log.path("partition").asText().equals(mishap.partition()))
+            .filter(log -> log.path("partition").asString().equals(mishap.partition()))
             .flatMap(log -> log.path("segments").valueStream())
             .anyMatch(segment ->
                 segment.path("recovered").asBoolean()

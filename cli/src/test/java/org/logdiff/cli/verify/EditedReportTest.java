@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +20,10 @@ import org.logdiff.cli.TestConsole;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An unchanged report is verified however it was made, and an edited one is not. */
 @Tag(Effort.SLOW)
@@ -48,7 +48,7 @@ class EditedReportTest {
   void aChangedSentenceIsQuoted() throws IOException {
     ObjectNode report = report(ABORT);
     ObjectNode finding = (ObjectNode) report.at("/partitions/0/findings/0");
-    finding.put("summary", finding.get("summary").asText().replace("ABORT", "COMMIT"));
+    finding.put("summary", finding.get("summary").asString().replace("ABORT", "COMMIT"));
     String said = verify(1, report, path(ABORT));
     assertTrue(
         said.matches("(?s).*findings/0/summary: the report has .*COMMIT.*gives.*ABORT.*"), said);
@@ -81,7 +81,7 @@ class EditedReportTest {
   void claimingAnotherBuildDoesNotAllowRebuildingACorrectReplica() throws IOException {
     ObjectNode report = ofAnotherBuild(report(ABORT));
     report.get("plan").findParents("effect").stream()
-        .filter(action -> action.get("effect").asText().equals("destroys"))
+        .filter(action -> action.get("effect").asString().equals("destroys"))
         .forEach(action -> ((ObjectNode) action).put("broker", "kafka1"));
     assertSays("today's plan does not have the step", verify(3, report, path(ABORT)));
   }
@@ -209,7 +209,7 @@ class EditedReportTest {
             .findFirst()
             .orElseThrow();
     JsonNode finding = partition.at("/findings/1");
-    JsonNode part = reportOf(sample, "--finding", finding.get("fingerprint").asText());
+    JsonNode part = reportOf(sample, "--finding", finding.get("fingerprint").asString());
     assertEquals(1, part.get("partitions").size());
     assertEquals(List.of(finding), part.at("/partitions/0/findings").valueStream().toList());
     assertEquals(

@@ -3,15 +3,6 @@ package org.logdiff.cli.verify;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +28,15 @@ import org.logdiff.cli.verify.Verification.Outcome;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Samples;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Changes each field of real reports in turn. No change is verified, unless the manual lists the
@@ -157,7 +157,7 @@ class EveryFieldTest {
   }
 
   private static void addFields(JsonNode node, Field at, List<Field> fields) {
-    if (node.path("kind").asText().equals("file-times")) {
+    if (node.path("kind").asString().equals("file-times")) {
       return; // the manual lists this entry below its table
     }
     fields.add(at);
@@ -196,10 +196,10 @@ class EveryFieldTest {
     return switch (value.getNodeType()) {
       case BOOLEAN -> List.of(BooleanNode.valueOf(!value.booleanValue()));
       case NUMBER -> List.of(number(value.longValue() + 1));
-      case NULL -> List.of(number(7), TextNode.valueOf("kafka1"));
-      case STRING -> List.of(TextNode.valueOf(other(value.textValue())));
+      case NULL -> List.of(number(7), StringNode.valueOf("kafka1"));
+      case STRING -> List.of(StringNode.valueOf(other(value.stringValue(null))));
       case ARRAY -> {
-        ArrayNode array = value.deepCopy();
+        ArrayNode array = value.asArray().deepCopy();
         if (array.isEmpty()) {
           array.add("kafka1");
         } else {
@@ -207,7 +207,7 @@ class EveryFieldTest {
         }
         yield List.of(array);
       }
-      default -> List.of(value.<ObjectNode>deepCopy().put("confirmedBy", "the vendor"));
+      default -> List.of(value.asObject().deepCopy().put("confirmedBy", "the vendor"));
     };
   }
 

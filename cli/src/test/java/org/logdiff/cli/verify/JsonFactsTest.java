@@ -3,8 +3,6 @@ package org.logdiff.cli.verify;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +16,8 @@ import org.logdiff.cli.Program;
 import org.logdiff.cli.TestConsole;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A fact that a command's text shows is also in its JSON, and the schema describes the field. */
 class JsonFactsTest {
@@ -49,7 +49,8 @@ class JsonFactsTest {
     assertTrue(text.contains(words), text);
     JsonNode document = MAPPER.readTree(file.toFile());
     assertTrue(
-        document.requiredAt(pointer).asText().startsWith(value), document.at(pointer)::toString);
+        document.requiredAt(pointer).asString("null").startsWith(value),
+        document.at(pointer)::toString);
     assertDescribed(schema, document);
   }
 
@@ -72,7 +73,7 @@ class JsonFactsTest {
       assertTrue(text.contains(" local "), text);
       JsonNode document = MAPPER.readTree(file.toFile());
       JsonNode replica = document.requiredAt("/partitions/0/replicas/0");
-      assertEquals("0", replica.required("remoteStartOffset").asText());
+      assertEquals("0", replica.required("remoteStartOffset").asString());
       assertTrue(replica.required("logStartOffset").asLong() > 0);
       assertDescribed(command.replace("compare", "evidence"), document);
     }
@@ -96,7 +97,7 @@ class JsonFactsTest {
     List<JsonNode> lines =
         MAPPER.readerFor(JsonNode.class).<JsonNode>readValues(Files.readString(file)).readAll();
     JsonNode totals = ofType("summary", lines).findFirst().orElseThrow();
-    assertEquals("partition", totals.required("level").asText());
+    assertEquals("partition", totals.required("level").asString());
     assertEquals(ofType("batch", lines).count(), totals.required("batches").asLong());
     assertEquals(1 + totals.required("segments").asLong(), ofType("summary", lines).count());
     assertTrue(
@@ -108,7 +109,7 @@ class JsonFactsTest {
   }
 
   private static Stream<JsonNode> ofType(String type, List<JsonNode> lines) {
-    return lines.stream().filter(line -> line.get("type").asText().equals(type));
+    return lines.stream().filter(line -> line.get("type").asString().equals(type));
   }
 
   private static String run(String commandLine, Path json) {

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
@@ -35,6 +32,9 @@ import org.logdiff.cli.WatchedCluster;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What is written follows the published schemas, and the schemas name all of it. */
 class PublishedSchemaTest {
@@ -53,7 +53,7 @@ class PublishedSchemaTest {
     assertEquals(
         MAPPER.readTree(PUBLISHED.resolve(schema.fileName()).toFile()).required("title"),
         printed.get("title"));
-    for (String reference : printed.findValuesAsText("$ref")) {
+    for (String reference : printed.findValuesAsString("$ref")) {
       assertTrue(
           reference.startsWith("#") && printed.at(reference.substring(1)).isObject(), reference);
     }
@@ -71,7 +71,7 @@ class PublishedSchemaTest {
 
   private static void collectUndescribed(JsonNode schema, JsonNode node, List<String> into) {
     for (var field : node.path("properties").properties()) {
-      String reference = field.getValue().path("$ref").asText("#/none").substring(1);
+      String reference = field.getValue().path("$ref").asString("#/none").substring(1);
       if (field.getValue().isObject()
           && !field.getValue().has("description")
           && !schema.at(reference).has("description")) {
@@ -247,13 +247,13 @@ class PublishedSchemaTest {
     for (String line : lines) {
       JsonNode json = MAPPER.readTree(line);
       assertEquals(List.of(), schema.validate(json), line);
-      types.add(json.get("type").asText());
+      types.add(json.get("type").asString());
     }
     Set<String> published = new TreeSet<>();
     MAPPER
         .readTree(PublishedSchema.INSPECTION.text())
         .get("allOf")
-        .forEach(rule -> published.add(rule.at("/if/properties/type/const").asText()));
+        .forEach(rule -> published.add(rule.at("/if/properties/type/const").asString()));
     assertEquals(published, types);
   }
 
@@ -382,7 +382,7 @@ class PublishedSchemaTest {
                 "-"));
     assertEquals(
         List.of("tiered-storage"),
-        report.findValuesAsText("location").stream()
+        report.findValuesAsString("location").stream()
             .filter(where -> where.startsWith("tiered"))
             .distinct()
             .toList());

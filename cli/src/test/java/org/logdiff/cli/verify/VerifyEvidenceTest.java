@@ -3,10 +3,6 @@ package org.logdiff.cli.verify;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +21,10 @@ import org.logdiff.cli.TestConsole;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Evidence of a captured case holds, and no change to it goes unnoticed. */
 @Tag(Effort.SLOW)
@@ -94,7 +94,9 @@ class VerifyEvidenceTest {
         forgery("an offset elsewhere", f -> f.put("offset", 4), "is not one of its candidate"),
         forgery(
             "different bytes",
-            f -> exhibit(f).put("bytes", "BAAA" + exhibit(f).get("bytes").textValue().substring(4)),
+            f ->
+                exhibit(f)
+                    .put("bytes", "BAAA" + exhibit(f).get("bytes").stringValue(null).substring(4)),
             "the SHA-256 of its bytes does not match"),
         forgery("fewer bytes", f -> exhibit(f).put("bytes", "AAAA"), "it has 3 bytes"),
         forgery("no bytes", f -> exhibit(f).put("bytes", "!"), "are not base64"),

@@ -2,7 +2,6 @@ package org.logdiff.live.state;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.BufferedOutputStream;
 import java.io.CharConversionException;
 import java.io.FilterInputStream;
@@ -26,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import org.logdiff.live.file.DurableFiles;
+import tools.jackson.core.JacksonException;
 
 /**
  * The file of {@code --state}. Each change reads the file, changes the content and replaces the
@@ -89,7 +89,7 @@ public final class StateFile {
     Optional<Integer> version;
     try {
       version = StateJson.version(fromStart(file));
-    } catch (JsonProcessingException | CharConversionException e) {
+    } catch (JacksonException | CharConversionException e) {
       version = Optional.empty();
     }
     if (version.isEmpty()) {
@@ -108,7 +108,7 @@ public final class StateFile {
     }
     try {
       return StateJson.read(fromStart(file));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw problem("is damaged in line " + e.getLocation().getLineNr() + START_AGAIN);
     }
   }

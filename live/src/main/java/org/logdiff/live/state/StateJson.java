@@ -1,11 +1,5 @@
 package org.logdiff.live.state;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,6 +21,15 @@ import org.logdiff.live.state.PartitionState.CompactionDelay;
 import org.logdiff.live.state.PartitionState.FetchedSize;
 import org.logdiff.live.state.PartitionState.Presence;
 import org.logdiff.live.state.StoredVerdict.Doubt;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Version 1 of the state file, which docs/internals/state-file.md describes. Every later release
@@ -38,7 +41,9 @@ final class StateJson {
   static final int VERSION = 1;
 
   private static final JsonFactory JSON =
-      JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_CONTENT).build();
+      JsonFactory.builderWithJackson2Defaults()
+          .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT, StreamWriteFeature.AUTO_CLOSE_TARGET)
+          .build();
 
   private final JsonParser in;
 
@@ -53,32 +58,33 @@ final class StateJson {
 
   /** Writes all of the document but its end, which has the checksum. */
   static void writeUpToChecksum(ClusterState state, OutputStream stream) throws IOException {
-    try (JsonGenerator out =
-        JSON.createGenerator(stream).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)) {
+    try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), stream)) {
       out.writeStartObject();
-      out.writeStringField("format", FORMAT);
-      out.writeNumberField("version", VERSION);
-      out.writeStringField("clusterId", state.clusterId());
-      out.writeObjectFieldStart("unfinishedRuns");
+      out.writeStringProperty("format", FORMAT);
+      out.writeNumberProperty("version", VERSION);
+      out.writeStringProperty("clusterId", state.clusterId());
+      out.writeObjectPropertyStart("unfinishedRuns");
       for (Map.Entry<String, Long> run : state.unfinishedRuns.entrySet()) {
-        out.writeNumberField(run.getKey(), run.getValue());
+        out.writeNumberProperty(run.getKey(), run.getValue());
       }
       out.writeEndObject();
-      out.writeArrayFieldStart("partitions");
+      out.writeArrayPropertyStart("partitions");
       for (Map.Entry<TopicPartition, PartitionState> each : state.partitions.entrySet()) {
         out.writeRaw('\n');
         write(each.getKey(), each.getValue(), out);
       }
       out.writeEndArray();
       writeAdditions(state, out);
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     }
   }
 
   /** The first release stops reading before these fields, so it can still use the file. */
-  private static void writeAdditions(ClusterState state, JsonGenerator out) throws IOException {
+  private static void writeAdditions(ClusterState state, JsonGenerator out) {
     if (!state.watchTimesMs.isEmpty()) {
       out.writeRaw('\n');
-      out.writeFieldName("watchTimes");
+      out.writeName("watchTimes");
       long[] timesMs = state.watchTimesMs.stream().mapToLong(Long::longValue).toArray();
       out.writeArray(timesMs, 0, timesMs.length);
     }
@@ -122,7 +128,7 @@ final class StateJson {
     writeEntries("endedErrors", state.errorHistory.ended, each -> write(each, out), out);
     if (state.shownTopics.atMs != StoredVerdict.NEVER) {
       out.writeRaw('\n');
-      out.writeArrayFieldStart("shownTopics");
+      out.writeArrayPropertyStart("shownTopics");
       out.writeNumber(state.shownTopics.atMs);
       out.writeArray(state.shownTopics.hashes, 0, state.shownTopics.hashes.length);
       out.writeEndArray();
@@ -130,16 +136,16 @@ final class StateJson {
   }
 
   private interface Content<T> {
-    void write(T entry) throws IOException;
+    void write(T entry);
   }
 
   /** A field with an array for each entry; nothing if there is no entry. */
   private static <T> void writeEntries(
-      String field, List<T> entries, Content<T> content, JsonGenerator out) throws IOException {
+      String field, List<T> entries, Content<T> content, JsonGenerator out) {
     if (entries.isEmpty()) {
       return;
     }
-    out.writeArrayFieldStart(field);
+    out.writeArrayPropertyStart(field);
     for (T each : entries) {
       out.writeRaw('\n');
       out.writeStartArray();
@@ -156,8 +162,7 @@ final class StateJson {
         .toArray(String[]::new);
   }
 
-  private static void writeProbable(TopicPartition name, String[] fingerprints, JsonGenerator out)
-      throws IOException {
+  private static void writeProbable(TopicPartition name, String[] fingerprints, JsonGenerator out) {
     out.writeString(name.topic());
     out.writeNumber(name.partition());
     out.writeArray(fingerprints, 0, fingerprints.length);
@@ -168,8 +173,7 @@ final class StateJson {
         || state.verdict().findings().stream().anyMatch(each -> !each.aliases().isEmpty());
   }
 
-  private static void writeMarkers(TopicPartition name, PartitionState state, JsonGenerator out)
-      throws IOException {
+  private static void writeMarkers(TopicPartition name, PartitionState state, JsonGenerator out) {
     out.writeString(name.topic());
     out.writeNumber(name.partition());
     out.writeStartArray();
@@ -187,7 +191,7 @@ final class StateJson {
     for (StoredVerdict.StoredFindings each : state.verdict().findings()) {
       out.writeStartObject();
       for (Map.Entry<String, List<String>> alias : each.aliases().entrySet()) {
-        out.writeFieldName(alias.getKey());
+        out.writeName(alias.getKey());
         out.writeArray(alias.getValue().toArray(String[]::new), 0, alias.getValue().size());
       }
       out.writeEndObject();
@@ -202,8 +206,7 @@ final class StateJson {
                     || each.logGoneAtMs() != StoredVerdict.NEVER);
   }
 
-  private static void writeTimes(TopicPartition name, PartitionState state, JsonGenerator out)
-      throws IOException {
+  private static void writeTimes(TopicPartition name, PartitionState state, JsonGenerator out) {
     out.writeString(name.topic());
     out.writeNumber(name.partition());
     out.writeNumber(state.emptyAtMs());
@@ -214,8 +217,7 @@ final class StateJson {
     out.writeEndArray();
   }
 
-  private static void write(TopicPartition name, LastSettings settings, JsonGenerator out)
-      throws IOException {
+  private static void write(TopicPartition name, LastSettings settings, JsonGenerator out) {
     out.writeString(name.topic());
     out.writeNumber(name.partition());
     out.writeNumber(settings.deleteRetentionMs());
@@ -223,7 +225,7 @@ final class StateJson {
     out.writeNumber(settings.unreadSinceMs());
   }
 
-  private static void write(ErrorHistory.Ended errors, JsonGenerator out) throws IOException {
+  private static void write(ErrorHistory.Ended errors, JsonGenerator out) {
     out.writeString(errors.partition().topic());
     out.writeNumber(errors.partition().partition());
     out.writeString(errors.id());
@@ -242,8 +244,7 @@ final class StateJson {
             .anyMatch(each -> !each.symptoms().isEmpty() || each.doubt() != Doubt.NONE);
   }
 
-  private static void writeDetails(TopicPartition name, PartitionState state, JsonGenerator out)
-      throws IOException {
+  private static void writeDetails(TopicPartition name, PartitionState state, JsonGenerator out) {
     out.writeString(name.topic());
     out.writeNumber(name.partition());
     out.writeString(state.presence().name().toLowerCase(Locale.ROOT));
@@ -274,8 +275,7 @@ final class StateJson {
     out.writeEndArray();
   }
 
-  private static void write(TopicPartition name, PartitionState state, JsonGenerator out)
-      throws IOException {
+  private static void write(TopicPartition name, PartitionState state, JsonGenerator out) {
     out.writeStartArray();
     out.writeString(name.topic());
     out.writeNumber(name.partition());
@@ -299,7 +299,7 @@ final class StateJson {
     out.writeEndArray();
   }
 
-  private static void write(ObservedPeriod period, JsonGenerator out) throws IOException {
+  private static void write(ObservedPeriod period, JsonGenerator out) {
     out.writeStartArray();
     out.writeNumber(period.firstMs());
     out.writeNumber(period.lastMs());
@@ -315,7 +315,7 @@ final class StateJson {
     out.writeEndArray();
   }
 
-  private static void write(List<Integer> nodes, JsonGenerator out) throws IOException {
+  private static void write(List<Integer> nodes, JsonGenerator out) {
     out.writeStartArray();
     for (int node : nodes) {
       out.writeNumber(node);
@@ -323,7 +323,7 @@ final class StateJson {
     out.writeEndArray();
   }
 
-  private static void write(StoredVerdict verdict, JsonGenerator out) throws IOException {
+  private static void write(StoredVerdict verdict, JsonGenerator out) {
     out.writeStartArray();
     out.writeNumber(verdict.triedAtMs());
     out.writeNumber(verdict.readAtMs());
@@ -348,47 +348,51 @@ final class StateJson {
   /**
    * The version that a file claims; empty if it does not begin like a state file.
    *
-   * @throws com.fasterxml.jackson.core.JsonProcessingException if it is no JSON
+   * @throws tools.jackson.core.JacksonException if it is no JSON
    */
   static Optional<Integer> version(InputStream stream) throws IOException {
-    try (JsonParser in = JSON.createParser(stream)) {
+    try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), stream)) {
       return new StateJson(in).version();
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     }
   }
 
-  private Optional<Integer> version() throws IOException {
+  private Optional<Integer> version() {
     boolean isState =
         in.nextToken() == JsonToken.START_OBJECT
-            && "format".equals(in.nextFieldName())
-            && FORMAT.equals(in.nextTextValue())
-            && "version".equals(in.nextFieldName());
+            && "format".equals(in.nextName())
+            && FORMAT.equals(in.nextStringValue())
+            && "version".equals(in.nextName());
     return isState ? Optional.of((int) number()) : Optional.empty();
   }
 
   /**
    * Reads a file whose version and checksum are right.
    *
-   * @throws com.fasterxml.jackson.core.JsonProcessingException if it does not have the layout
+   * @throws tools.jackson.core.JacksonException if it does not have the layout
    */
   static ClusterState read(InputStream stream) throws IOException {
-    try (JsonParser in = JSON.createParser(stream)) {
+    try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), stream)) {
       try {
         return new StateJson(in).state();
       } catch (IllegalArgumentException e) {
-        throw new JsonParseException(in, "an impossible value", e);
+        throw new StreamReadException(in, "an impossible value", e);
       }
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     }
   }
 
-  private ClusterState state() throws IOException {
-    require(version().isPresent() && "clusterId".equals(in.nextFieldName()));
+  private ClusterState state() {
+    require(version().isPresent() && "clusterId".equals(in.nextName()));
     ClusterState state = new ClusterState(textOrNull());
-    require("unfinishedRuns".equals(in.nextFieldName()));
+    require("unfinishedRuns".equals(in.nextName()));
     next(JsonToken.START_OBJECT);
-    for (String selection = in.nextFieldName(); selection != null; selection = in.nextFieldName()) {
+    for (String selection = in.nextName(); selection != null; selection = in.nextName()) {
       state.unfinishedRuns.put(selection, number());
     }
-    require("partitions".equals(in.nextFieldName()));
+    require("partitions".equals(in.nextName()));
     next(JsonToken.START_ARRAY);
     while (startsEntry()) {
       TopicPartition name = new TopicPartition(shared(text()), (int) number());
@@ -404,7 +408,7 @@ final class StateJson {
       next(JsonToken.END_ARRAY);
       state.partitions.put(name, new PartitionState(history, verdict, open));
     }
-    for (String field = in.nextFieldName(); field != null; field = in.nextFieldName()) {
+    for (String field = in.nextName(); field != null; field = in.nextName()) {
       in.nextToken();
       switch (field) {
         case "watchTimes" -> {
@@ -455,7 +459,7 @@ final class StateJson {
     return state;
   }
 
-  private void addDetails(ClusterState state) throws IOException {
+  private void addDetails(ClusterState state) {
     TopicPartition name = new TopicPartition(text(), (int) number());
     PartitionState plain = state.partitions.get(name);
     require(plain != null);
@@ -482,7 +486,7 @@ final class StateJson {
     state.partitions.put(name, detailed.with(plain.verdict().with(findings)));
   }
 
-  private void addLastSettings(ClusterState state) throws IOException {
+  private void addLastSettings(ClusterState state) {
     TopicPartition name = new TopicPartition(text(), (int) number());
     PartitionState plain = state.partitions.get(name);
     require(plain != null);
@@ -490,7 +494,7 @@ final class StateJson {
     next(JsonToken.END_ARRAY);
   }
 
-  private void addTimes(ClusterState state) throws IOException {
+  private void addTimes(ClusterState state) {
     TopicPartition name = new TopicPartition(text(), (int) number());
     PartitionState plain = state.partitions.get(name);
     require(plain != null);
@@ -510,7 +514,7 @@ final class StateJson {
     state.partitions.put(name, plain.emptyAt(emptyAtMs).with(verdict));
   }
 
-  private void addProbable(ClusterState state) throws IOException {
+  private void addProbable(ClusterState state) {
     TopicPartition name = new TopicPartition(text(), (int) number());
     PartitionState plain = state.partitions.get(name);
     require(plain != null);
@@ -524,7 +528,7 @@ final class StateJson {
                 .withEach(each -> each.withProbable(fingerprints.contains(each.fingerprint())))));
   }
 
-  private void addMarkers(ClusterState state) throws IOException {
+  private void addMarkers(ClusterState state) {
     TopicPartition name = new TopicPartition(text(), (int) number());
     PartitionState plain = state.partitions.get(name);
     require(plain != null);
@@ -539,7 +543,7 @@ final class StateJson {
     for (StoredVerdict.StoredFindings each : plain.verdict().findings()) {
       next(JsonToken.START_OBJECT);
       Map<String, List<String>> own = new TreeMap<>();
-      for (String alias = in.nextFieldName(); alias != null; alias = in.nextFieldName()) {
+      for (String alias = in.nextName(); alias != null; alias = in.nextName()) {
         own.put(alias, texts());
       }
       aliases.put(each, own);
@@ -552,7 +556,7 @@ final class StateJson {
             .with(plain.verdict().withEach(each -> each.withAliases(aliases.get(each)))));
   }
 
-  private ErrorHistory.Ended endedErrors() throws IOException {
+  private ErrorHistory.Ended endedErrors() {
     return new ErrorHistory.Ended(
         new TopicPartition(text(), (int) number()),
         text(),
@@ -563,7 +567,7 @@ final class StateJson {
         flag());
   }
 
-  private ObservedPeriod period() throws IOException {
+  private ObservedPeriod period() {
     return new ObservedPeriod(
         number(),
         number(),
@@ -578,7 +582,7 @@ final class StateJson {
         flag());
   }
 
-  private StoredVerdict verdict() throws IOException {
+  private StoredVerdict verdict() {
     next(JsonToken.START_ARRAY);
     long triedAtMs = number();
     long readAtMs = number();
@@ -600,11 +604,11 @@ final class StateJson {
   }
 
   private interface Entry<T> {
-    T read() throws IOException;
+    T read();
   }
 
   /** The rest of an array of arrays. */
-  private <T> List<T> entries(Entry<T> entry) throws IOException {
+  private <T> List<T> entries(Entry<T> entry) {
     List<T> entries = new ArrayList<>();
     while (startsEntry()) {
       entries.add(entry.read());
@@ -613,17 +617,17 @@ final class StateJson {
     return List.copyOf(entries);
   }
 
-  private boolean startsEntry() throws IOException {
+  private boolean startsEntry() {
     JsonToken token = in.nextToken();
     require(token == JsonToken.START_ARRAY || token == JsonToken.END_ARRAY);
     return token == JsonToken.START_ARRAY;
   }
 
-  private List<Integer> nodes() throws IOException {
+  private List<Integer> nodes() {
     return nodeLists.computeIfAbsent(integers(), List::copyOf);
   }
 
-  private List<Integer> integers() throws IOException {
+  private List<Integer> integers() {
     next(JsonToken.START_ARRAY);
     List<Integer> all = new ArrayList<>();
     while (in.nextToken() != JsonToken.END_ARRAY) {
@@ -632,48 +636,48 @@ final class StateJson {
     return all;
   }
 
-  private List<String> texts() throws IOException {
+  private List<String> texts() {
     next(JsonToken.START_ARRAY);
     List<String> all = new ArrayList<>();
     while (in.nextToken() == JsonToken.VALUE_STRING) {
-      all.add(in.getText());
+      all.add(in.getString());
     }
     require(in.currentToken() == JsonToken.END_ARRAY);
     return all;
   }
 
-  private long number() throws IOException {
+  private long number() {
     next(JsonToken.VALUE_NUMBER_INT);
     return in.getLongValue();
   }
 
-  private boolean flag() throws IOException {
+  private boolean flag() {
     in.nextToken();
     return in.getBooleanValue();
   }
 
-  private String text() throws IOException {
+  private String text() {
     next(JsonToken.VALUE_STRING);
-    return in.getText();
+    return in.getString();
   }
 
-  private String textOrNull() throws IOException {
+  private String textOrNull() {
     JsonToken token = in.nextToken();
     require(token == JsonToken.VALUE_STRING || token == JsonToken.VALUE_NULL);
-    return token == JsonToken.VALUE_NULL ? null : in.getText();
+    return token == JsonToken.VALUE_NULL ? null : in.getString();
   }
 
   private String shared(String text) {
     return text == null ? null : sharedTexts.computeIfAbsent(text, same -> same);
   }
 
-  private void next(JsonToken expected) throws IOException {
+  private void next(JsonToken expected) {
     require(in.nextToken() == expected);
   }
 
-  private void require(boolean isAsExpected) throws JsonParseException {
+  private void require(boolean isAsExpected) throws StreamReadException {
     if (!isAsExpected) {
-      throw new JsonParseException(in, "not the layout of version " + VERSION);
+      throw new StreamReadException(in, "not the layout of version " + VERSION);
     }
   }
 }

@@ -1,14 +1,14 @@
 package org.logdiff.repair.gate;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Base64;
 import java.util.List;
 import org.logdiff.analysis.advice.repair.SavedKey;
 import org.logdiff.cli.output.decode.ReadableKeys;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A key in the format of {@code --disputed-keys}, with what is needed to put a value back. */
 final class SavedLine {
@@ -33,7 +33,7 @@ final class SavedLine {
       for (RecordHeader header : each.headers().orElse(List.of())) {
         headers
             .addObject()
-            .<ObjectNode>set("key", bytes(header.key()))
+            .set("key", bytes(header.key()))
             .set("value", header.value().map(SavedLine::bytes).orElse(null));
       }
     }

@@ -1,7 +1,5 @@
 package org.logdiff.repair.step;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +12,9 @@ import org.logdiff.repair.run.Notes;
 import org.logdiff.repair.run.Outside;
 import org.logdiff.repair.run.Run;
 import org.logdiff.repair.run.Stop;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The annotation that keeps Strimzi's Topic Operator from reverting the pause and the throttle.
@@ -64,8 +65,8 @@ record Strimzi(Run run) {
       List<JsonNode> resources =
           items
               .valueStream()
-              .filter(each -> each.at("/spec/topicName").asText(nameOf(each)).equals(topic))
-              .filter(each -> each.at("/status/topicId").asText(id).equals(id))
+              .filter(each -> each.at("/spec/topicName").asString(nameOf(each)).equals(topic))
+              .filter(each -> each.at("/status/topicId").asString(id).equals(id))
               .toList();
       if (resources.isEmpty()) {
         run.operator.say(
@@ -88,8 +89,8 @@ record Strimzi(Run run) {
   private void annotate(String topic, String namespace, JsonNode resource) throws IOException {
     String name = nameOf(resource);
     JsonNode annotations = resource.at("/metadata/annotations");
-    String earlier = annotations.path(PAUSE).asText();
-    if (annotations.path("strimzi.io/managed").asText().equals("false")) {
+    String earlier = annotations.path(PAUSE).asString("");
+    if (annotations.path("strimzi.io/managed").asString("").equals("false")) {
       run.operator.say(
           "  %s: KafkaTopic %s has strimzi.io/managed=false, so the operator reverts nothing for it"
               .formatted(topic, name));
@@ -99,7 +100,7 @@ record Strimzi(Run run) {
       change(namespace, name, PAUSE + "=true");
       if (!resource
           .at("/status/conditions")
-          .findValuesAsText("reason")
+          .findValuesAsString("reason")
           .equals(List.of("ResourceConflict"))) {
         kubectl(
             namespace,
@@ -112,7 +113,7 @@ record Strimzi(Run run) {
   }
 
   private static String nameOf(JsonNode resource) {
-    return resource.at("/metadata/name").asText();
+    return resource.at("/metadata/name").asString("");
   }
 
   void resume(Collection<String> topics, Attempts attempts) {
@@ -137,16 +138,22 @@ record Strimzi(Run run) {
     } else if (resourcesIn(namespace)
         .valueStream()
         .filter(each -> nameOf(each).equals(name))
-        .anyMatch(each -> each.at("/metadata/annotations").path(PAUSE).asText().equals("true"))) {
+        .anyMatch(
+            each -> each.at("/metadata/annotations").path(PAUSE).asString("").equals("true"))) {
       run.operator.say("  %s: KafkaTopic %s is reconciled again".formatted(line.topic(), name));
       change(namespace, name, PAUSE + (earlier.isEmpty() ? "-" : "=" + earlier));
     }
   }
 
-  private JsonNode resourcesIn(String namespace) throws IOException {
-    return new ObjectMapper()
-        .readTree(kubectl(namespace, "get", KIND, "--output", "json"))
-        .path("items");
+  private JsonNode resourcesIn(String namespace) {
+    try {
+      return JsonMapper.shared()
+          .readTree(kubectl(namespace, "get", KIND, "--output", "json"))
+          .path("items");
+    } catch (JacksonException e) {
+      throw new Stop(
+          "kubectl get has not printed JSON. Check that kubectl on the PATH works, and run this again.");
+    }
   }
 
   private void change(String namespace, String name, String annotation) {

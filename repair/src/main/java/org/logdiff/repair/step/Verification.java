@@ -1,8 +1,5 @@
 package org.logdiff.repair.step;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +20,9 @@ import org.logdiff.cli.compare.script.Step;
 import org.logdiff.repair.run.Lists;
 import org.logdiff.repair.run.Run;
 import org.logdiff.repair.run.Stop;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Has the replicas proven, and shows that they are consistent, before any change is undone. */
 final class Verification {

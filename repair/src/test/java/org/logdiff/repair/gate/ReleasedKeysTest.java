@@ -3,8 +3,6 @@ package org.logdiff.repair.gate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.cli.Released;
 import org.logdiff.cli.verify.RecordedCluster;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The tables and the saved keys of each release still decide keys. */
 class ReleasedKeysTest {
@@ -62,11 +62,11 @@ class ReleasedKeysTest {
               .readerFor(JsonNode.class)
               .<JsonNode>readValues(file.toFile())
               .readAll()) {
-        String key = line.at("/key/text").asText();
+        String key = line.at("/key/text").asString();
         topic.gate.decide(0, "--put-back=" + key);
         topic.gate.decide(0, "--put-back=" + key, "--approve=" + topic.gate.passage.code());
         assertEquals(
-            Map.of(key, line.path("replicas").findValuesAsText("text").getFirst()),
+            Map.of(key, line.path("replicas").findValuesAsString("text").getFirst()),
             topic.decided());
       }
     }

@@ -1,9 +1,5 @@
 package org.logdiff.analysis.evidence.brokerlog;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
@@ -11,6 +7,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Streams the log entries out of JSON documents. A document is an entry, and so is each object or
@@ -57,22 +61,24 @@ final class JsonEntries {
 
   /**
    * @param number gives the line that was read last
-   * @throws JsonProcessingException after the entries before the error
+   * @throws JacksonException after the entries before the error
    */
   static void read(Reader document, LongSupplier number, Texts sink) throws IOException {
-    try (JsonParser parser = JSON.createParser(document)) {
+    try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), document)) {
       JsonEntries entries = new JsonEntries(parser, number, sink);
       while (entries.beginsDocument()) {
         entries.readEntry();
       }
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     }
   }
 
   /** The pages of an answer can follow each other without a line break. */
-  private boolean beginsDocument() throws IOException {
+  private boolean beginsDocument() {
     try {
       return parser.nextToken() != null && parser.currentToken().isStructStart();
-    } catch (JsonProcessingException e) {
+    } catch (StreamReadException | StreamConstraintsException e) {
       return false; // plain text follows
     }
   }
@@ -86,7 +92,7 @@ final class JsonEntries {
   private void readValue(String field, Entry entry) throws IOException {
     switch (parser.currentToken()) {
       case START_OBJECT -> {
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
           parser.nextToken();
           readValue(name, entry);
         }
@@ -100,7 +106,7 @@ final class JsonEntries {
           }
         }
       }
-      default -> take(field, parser.getText(), entry);
+      default -> take(field, parser.getString(), entry);
     }
   }
 

@@ -1,6 +1,5 @@
 package org.logdiff.analysis.evidence.brokerlog;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 
 /** Finds the messages and their times in a file of any layout, also in JSON from a log store. */
 final class Layouts {
@@ -77,7 +77,7 @@ final class Layouts {
           lines.from(head),
           lines::number,
           (number, text, times) -> readText(number, text, times, 1));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       brokenJsonLine = recognised > before ? lines.number() : brokenJsonLine;
     }
   }
@@ -100,7 +100,7 @@ final class Layouts {
             new StringReader(text.substring(start)),
             () -> number,
             (same, inner, times) -> readText(number, inner, both(outer, times), nesting + 1));
-      } catch (JsonProcessingException e) {
+      } catch (JacksonException e) {
         brokenJsonLine = recognised > before ? number : brokenJsonLine;
       }
     }

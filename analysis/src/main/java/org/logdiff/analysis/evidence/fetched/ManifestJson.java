@@ -1,13 +1,14 @@
 package org.logdiff.analysis.evidence.fetched;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.privacy.Shown;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The manifests as JSON. People keep evidence, so the components of the records keep their names.
@@ -15,9 +16,10 @@ import org.logdiff.format.privacy.Shown;
 final class ManifestJson {
   private static final int LONGEST_FILE_BYTES = 1 << 30;
   private static final ObjectMapper MAPPER =
-      new ObjectMapper()
+      JsonMapper.builderWithJackson2Defaults()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .build();
 
   private ManifestJson() {}
 
@@ -28,7 +30,7 @@ final class ManifestJson {
   static <T> T read(EvidenceView view, Path file, Class<T> type) throws IOException {
     try {
       JsonNode tree = MAPPER.readTree(view.readAll(file, LONGEST_FILE_BYTES));
-      int version = tree.path("version").asInt();
+      int version = tree.path("version").asInt(0);
       if (version > FetchManifest.VERSION) {
         throw new IOException(
             Shown.path(file) + " has version " + version + "; read it with a later logdiff");
@@ -37,7 +39,7 @@ final class ManifestJson {
         throw damaged(file, null);
       }
       return MAPPER.treeToValue(tree, type);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw damaged(file, e);
     }
   }

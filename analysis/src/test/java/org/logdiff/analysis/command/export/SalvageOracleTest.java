@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -56,6 +54,8 @@ import org.logdiff.samples.Effort;
 import org.logdiff.samples.Mutation;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A replica of each sample is damaged, salvaged, and served by Kafka's own LogManager; real
@@ -206,14 +206,14 @@ class SalvageOracleTest {
       JsonNode truth = new ObjectMapper().readTree(sample.truthJson().toFile());
       Set<String> committed = new HashSet<>(Set.of("null"));
       for (JsonNode transaction : truth.get("transactions")) {
-        if (transaction.get("outcome").asText().equals("COMMIT")) {
-          committed.add(transaction.get("name").asText());
+        if (transaction.get("outcome").asString().equals("COMMIT")) {
+          committed.add(transaction.get("name").asString());
         }
       }
       Set<Long> offsets = new TreeSet<>(LongStream.range(0, logEndOffset).boxed().toList());
       for (JsonNode record : truth.get("produced")) {
-        if (record.get("partition").asText().equals(partition)
-            && !committed.contains(record.get("transaction").asText())) {
+        if (record.get("partition").asString().equals(partition)
+            && !committed.contains(record.get("transaction").asString())) {
           offsets.remove(record.get("offset").asLong());
         }
       }

@@ -2,8 +2,6 @@ package org.logdiff.analysis.diagnosis.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +15,8 @@ import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Every broker of every captured sample, all of its partitions and at every level: what one replica
@@ -62,25 +62,25 @@ class CapturedChecksTest {
     JsonNode truth = new ObjectMapper().readTree(sample.truthJson().toFile());
     List<String> expected = new ArrayList<>();
     for (JsonNode finding : truth.required("findings")) {
-      if (finding.required("kind").asText().equals("marker-lost-on-all-replicas")) {
+      if (finding.required("kind").asString().equals("marker-lost-on-all-replicas")) {
         for (Path broker : sample.brokers()) {
           expected.add(
               "%s %s marker-lost-on-all-replicas %d of %d"
                   .formatted(
                       broker.getFileName(),
-                      finding.required("partition").asText(),
+                      finding.required("partition").asString(),
                       finding.required("offset").asLong(),
                       producerId(truth, finding)));
         }
       }
       String kind = shownBy(sample.name());
-      if (kind != null && finding.required("kind").asText().endsWith("-marker")) {
+      if (kind != null && finding.required("kind").asString().endsWith("-marker")) {
         boolean isHanging = kind.equals("hanging-transaction");
         expected.add(
             "kafka%d %s %s %d of %d"
                 .formatted(
                     finding.required("broker").asInt(),
-                    finding.required("partition").asText(),
+                    finding.required("partition").asString(),
                     kind,
                     finding.required(isHanging ? "firstOffset" : "offset").asLong(),
                     producerId(truth, finding)));

@@ -3,8 +3,6 @@ package org.logdiff.analysis.diagnosis.cleaner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,6 +32,8 @@ import org.logdiff.format.TopicPartition;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The laws against the replay (decision 25): where nothing is lost, whatever one replica lacks goes
@@ -63,8 +63,8 @@ class AbsencesByPassesTest {
       JsonNode truth = new ObjectMapper().readTree(copy.truthJson().toFile());
       boolean isLoss =
           StreamSupport.stream(truth.get("findings").spliterator(), false)
-              .filter(finding -> finding.get("partition").asText().equals(PARTITION.toString()))
-              .map(finding -> finding.get("kind").asText())
+              .filter(finding -> finding.get("partition").asString().equals(PARTITION.toString()))
+              .map(finding -> finding.get("kind").asString())
               .anyMatch(kind ->
                   !kind.equals("conflicting-record")
                       && !kind.equals("diverged-tail")

@@ -3,8 +3,6 @@ package org.logdiff.analysis.diagnosis.cleaner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +25,8 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.disk.ReadOnlyFile;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * What captured brokers' own cleaners did. Samples come in pairs: a history as it was before broker
@@ -95,7 +95,7 @@ class CapturedCleaningTest {
     Set<Long> offsets = new HashSet<>();
     JsonNode truth = new ObjectMapper().readTree(sample.truthJson().toFile());
     for (JsonNode record : truth.get("produced")) {
-      if (record.get("partition").asText().equals("foo-0") && !record.get("value").isNull()) {
+      if (record.get("partition").asString().equals("foo-0") && !record.get("value").isNull()) {
         offsets.add(record.get("offset").asLong());
       }
     }

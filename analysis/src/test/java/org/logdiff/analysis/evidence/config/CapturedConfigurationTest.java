@@ -3,8 +3,6 @@ package org.logdiff.analysis.evidence.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -22,6 +20,8 @@ import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The configuration of captured topics, against what the capture program set, and when. */
 class CapturedConfigurationTest {
@@ -65,7 +65,7 @@ class CapturedConfigurationTest {
                 value.origin(),
                 value::toString);
           } else {
-            assertEquals(expected.asText(), value.text());
+            assertEquals(expected.asString(), value.text());
             assertEquals(ConfigOrigin.TOPIC, value.origin());
             compared++;
           }

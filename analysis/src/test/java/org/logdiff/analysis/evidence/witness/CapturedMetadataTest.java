@@ -3,8 +3,6 @@ package org.logdiff.analysis.evidence.witness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +19,8 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What real controllers wrote, against what the capture program did. */
 class CapturedMetadataTest {
@@ -50,7 +50,7 @@ class CapturedMetadataTest {
               .filter(setting -> setting.name().equals(config))
               .findFirst();
       assertEquals(
-          Optional.ofNullable(expected).map(JsonNode::asText),
+          Optional.ofNullable(expected).map(JsonNode::asString),
           created.flatMap(ConfigSetting::value));
     }
   }

@@ -3,8 +3,6 @@ package org.logdiff.analysis.evidence.witness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +22,8 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Corpus;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What real coordinators wrote, against what the capture program did. */
 class CapturedTransactionsTest {
@@ -44,7 +44,7 @@ class CapturedTransactionsTest {
     boolean isProtocol2 = truth.get("transactionVersion").asInt() == 2;
     for (JsonNode txn : truth.get("transactions")) {
       Optional<CoordinatorOutcome> said = ask(log, truth, txn);
-      if (txn.get("outcome").asText().equals("OPEN")) {
+      if (txn.get("outcome").asString().equals("OPEN")) {
         assertEquals(Optional.empty(), said);
       } else if (isProtocol2 && !isCompacted(sample)) {
         // An older client keeps its epoch, whatever the brokers offer.
@@ -56,7 +56,7 @@ class CapturedTransactionsTest {
       }
       said.ifPresent(outcome ->
           assertEquals(
-              txn.get("outcome").asText(),
+              txn.get("outcome").asString(),
               outcome.isCommit() ? "COMMIT" : "ABORT",
               () -> txn + " " + outcome));
     }
@@ -76,7 +76,7 @@ class CapturedTransactionsTest {
         (short) txn.get("producerEpoch").asInt(),
         times.length == 0 ? -1 : times[0],
         times.length == 0 ? -1 : times[times.length - 1],
-        TopicPartition.parse(txn.get("partition").asText()).orElseThrow());
+        TopicPartition.parse(txn.get("partition").asString()).orElseThrow());
   }
 
   private static LongStream times(JsonNode truth, JsonNode txn) {

@@ -20,11 +20,13 @@ record CoverageJson(
     return new CoverageJson(
         coverage.replicasAssigned(),
         coverage.replicasNotCompared(),
-        coverage.missing().stream()
-            .map(each -> new MissingJson(each.nodeId(), each.isInIsr(), each.hasLeftIsr()))
+        /* missing= */ coverage.missing().stream()
+            .map(each ->
+                new MissingJson(
+                    each.nodeId(), each.isInIsr(), /* wasOutOfIsr= */ each.hasLeftIsr()))
             .toList(),
         coverage.isTiered(),
-        coverage.unknown().stream()
+        /* unknownEvidence= */ coverage.unknown().stream()
             .map(each ->
                 new UnknownJson(each.kind(), each.replicas(), each.words(), each.mayHideFault()))
             .toList());

@@ -11,15 +11,17 @@ record DifferingKeysJson(List<Entry> listed, long notListed, boolean hasUnreadab
   record Entry(KeyJson key, String isolationLevel, List<Long> valueOffsets) {
     static Entry of(DifferingKeys.Key key, KeyDisclosure disclosure) {
       return new Entry(
-          KeyJson.of(key.key(), disclosure),
-          key.isReadCommitted() ? "read_committed" : "read_uncommitted",
-          key.valueOffsets().stream().map(offset -> offset < 0 ? null : offset).toList());
+          /* key= */ KeyJson.of(key.key(), disclosure),
+          /* isolationLevel= */ key.isReadCommitted() ? "read_committed" : "read_uncommitted",
+          /* valueOffsets= */ key.valueOffsets().stream()
+              .map(offset -> offset < 0 ? null : offset)
+              .toList());
     }
   }
 
   static DifferingKeysJson of(DifferingKeys keys, KeyDisclosure disclosure) {
     return new DifferingKeysJson(
-        LazyList.map(keys.listed(), key -> Entry.of(key, disclosure)),
+        /* listed= */ LazyList.map(keys.listed(), key -> Entry.of(key, disclosure)),
         keys.notListed(),
         keys.hasUnreadableRecords());
   }

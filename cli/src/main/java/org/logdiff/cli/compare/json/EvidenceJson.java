@@ -71,18 +71,18 @@ record EvidenceJson(
         tool,
         run,
         request,
-        keys.salt().isPresent(),
-        Names.of(report.verdict()),
-        Names.of(
+        /* isRedacted= */ keys.salt().isPresent(),
+        /* verdict= */ Names.of(report.verdict()),
+        /* verdictWithKnown= */ Names.of(
             report.partitions().stream()
                 .map(PartitionReport::verdictWithKnown)
                 .reduce(
                     report.verdict(),
                     (a, b) -> a == Verdict.INCONSISTENT || b == Verdict.CONSISTENT ? a : b)),
         report.replicasNotCompared(),
-        MetadataVersionJson.of(report),
-        TopicJson.of(report.partitions()),
-        LazyList.map(
+        /* metadataVersion= */ MetadataVersionJson.of(report),
+        /* topics= */ TopicJson.of(report.partitions()),
+        /* partitions= */ LazyList.map(
             report.partitions(),
             p -> {
               if (!hasLosses) {
@@ -91,9 +91,9 @@ record EvidenceJson(
               return PartitionJson.of(
                   p, result.partition(p.partition()), remedies, keys, inputs, mostKeys, ofFinding);
             }),
-        PlanJson.of(result.plan(), keys, inputs),
+        /* plan= */ PlanJson.of(result.plan(), keys, inputs),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList(),
         session,
         state);
   }

@@ -24,18 +24,18 @@ record ImpactJson(
 
   static ImpactJson of(Impact impact, KeyDisclosure keys) {
     return new ImpactJson(
-        Names.of(impact.kind()).replace('_', '-'),
+        /* kind= */ Names.of(impact.kind()).replace('_', '-'),
         impact.replica(),
         impact.isLeader(),
-        impact.statement().text(name -> keys.name(name, UnaryOperator.identity())),
-        impact.statement().names().stream()
+        /* statement= */ impact.statement().text(name -> keys.name(name, UnaryOperator.identity())),
+        /* names= */ impact.statement().names().stream()
             .map(name ->
                 new NameJson(
-                    Names.of(name.role()).replace('_', '-'),
-                    keys.name(name, UnaryOperator.identity())))
+                    /* role= */ Names.of(name.role()).replace('_', '-'),
+                    /* name= */ keys.name(name, UnaryOperator.identity())))
             .toList(),
         impact.offset(),
         impact.expectedOffset(),
-        CitedFindings.listed(impact.fingerprints()));
+        /* fingerprints= */ CitedFindings.listed(impact.fingerprints()));
   }
 }

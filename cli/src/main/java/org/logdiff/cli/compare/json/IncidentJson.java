@@ -58,14 +58,15 @@ public record IncidentJson(
       String summary) {
     static EffectJson of(ConsumerEffect effect) {
       return new EffectJson(
-          Names.hyphenated(effect.symptom()),
+          /* effect= */ Names.hyphenated(effect.symptom()),
           effect.partitions(),
-          LossFactsJson.affectedNow(effect.present()),
-          effect.readers().stream()
-              .map(each -> new GroupJson(each.group(), Names.hyphenated(each.standing())))
+          /* affectedNow= */ LossFactsJson.affectedNow(effect.present()),
+          /* groups= */ effect.readers().stream()
+              .map(each ->
+                  new GroupJson(each.group(), /* standing= */ Names.hyphenated(each.standing())))
               .distinct()
               .toList(),
-          effect.inWords());
+          /* summary= */ effect.inWords());
     }
   }
 
@@ -83,10 +84,10 @@ public record IncidentJson(
       String title) {
     static ActionJson of(Action action) {
       return new ActionJson(
-          action.type().id(),
-          Names.hyphenated(action.effect()),
-          action.broker() == null ? null : action.broker().name(),
-          action.targets().stream()
+          /* type= */ action.type().id(),
+          /* effect= */ Names.hyphenated(action.effect()),
+          /* broker= */ action.broker() == null ? null : action.broker().name(),
+          /* partitions= */ action.targets().stream()
               .filter(target -> !target.assessment().isLogDir())
               .map(Target::partition)
               .distinct()
@@ -109,14 +110,14 @@ public record IncidentJson(
       return new ComparedJson(
           report.partition(),
           report.topicId(),
-          Names.of(report.verdict()),
-          report.replicas().stream()
+          /* verdict= */ Names.of(report.verdict()),
+          /* replicas= */ report.replicas().stream()
               .map(each -> new DirectoryJson(each.name(), each.nodeId(), each.directory()))
               .toList(),
-          differing.listed().size() + differing.notListed(),
+          /* differingKeys= */ differing.listed().size() + differing.notListed(),
           report.findingsKnown(),
-          report.background().premises().inWords(),
-          report.notExamined().stream().map(NotExaminedJson::of).toList());
+          /* premises= */ report.background().premises().inWords(),
+          /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList());
     }
   }
 
@@ -147,28 +148,34 @@ public record IncidentJson(
         tool,
         run,
         request,
-        keys.salt().isPresent(),
-        Names.of(report.verdict()),
+        /* isRedacted= */ keys.salt().isPresent(),
+        /* verdict= */ Names.of(report.verdict()),
         report.replicasNotCompared(),
-        summary.effects().stream().map(EffectJson::of).toList(),
-        summary.history().timeline().stream()
-            .map(each -> new EventJson(Times.of(each.atMs()), each.sentence()))
-            .toList(),
-        summary.history().causes().stream()
+        /* effects= */ summary.effects().stream().map(EffectJson::of).toList(),
+        /* timeline= */ summary.history().timeline().stream()
             .map(each ->
-                new CauseJson(each.broker(), each.outageMs().orElse(null), each.sentences()))
+                new EventJson(/* at= */ Times.of(each.atMs()), /* summary= */ each.sentence()))
             .toList(),
-        summary.gravestFirst().stream()
+        /* causes= */ summary.history().causes().stream()
+            .map(each ->
+                new CauseJson(
+                    /* replica= */ each.broker(),
+                    /* outageMs= */ each.outageMs().orElse(null),
+                    /* summary= */ each.sentences()))
+            .toList(),
+        /* losses= */ summary.gravestFirst().stream()
             .map(PartitionSummary::report)
             .flatMap(each ->
                 LossJson.allOf(
                     each, result.partition(each.partition()).assessment(), keys, lossesAlike))
             .toList(),
-        result.plan().actions().stream().map(ActionJson::of).toList(),
-        byHealth.get(false).stream().map(ComparedJson::of).toList(),
-        byHealth.get(true).stream().map(PartitionReport::partition).toList(),
+        /* plan= */ result.plan().actions().stream().map(ActionJson::of).toList(),
+        /* partitions= */ byHealth.get(false).stream().map(ComparedJson::of).toList(),
+        /* healthyPartitions= */ byHealth.get(true).stream()
+            .map(PartitionReport::partition)
+            .toList(),
         report.failures(),
-        report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList(),
         session,
         state);
   }

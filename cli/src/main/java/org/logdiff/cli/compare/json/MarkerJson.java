@@ -22,19 +22,19 @@ record MarkerJson(
     }
     Lack type = all.get(0).marker();
     return new MarkerJson(
-        type.isKnownMarker() && all.stream().allMatch(each -> each.marker() == type)
+        /* type= */ type.isKnownMarker() && all.stream().allMatch(each -> each.marker() == type)
             ? Names.of(type)
             : null,
-        all.stream()
+        /* servedAs= */ all.stream()
             .flatMap(each -> each.lacking().stream())
             .map(each -> Names.of(each.served()))
             .distinct()
             .sorted()
             .toList(),
-        LossDetail.span(all.stream().flatMap(each -> each.records().stream()))
+        /* data= */ LossDetail.span(all.stream().flatMap(each -> each.records().stream()))
             .map(Names::of)
             .orElse(null),
-        MarkerCertaintyJson.of(
+        /* certainty= */ MarkerCertaintyJson.of(
             all.stream()
                 .map(AffectedTransaction::certainty)
                 .reduce(MarkerCertainty::and)

@@ -32,6 +32,7 @@ record MetadataVersionJson(int featureLevel, String name) {
   static MetadataVersionJson of(int level) {
     List<String> names = List.of(NAMES.split(" "));
     return new MetadataVersionJson(
-        level, level >= 1 && level <= names.size() ? names.get(level - 1) : null);
+        /* featureLevel= */ level,
+        /* name= */ level >= 1 && level <= names.size() ? names.get(level - 1) : null);
   }
 }

@@ -17,7 +17,7 @@ record PremisesJson(
     return new PremisesJson(
         premises.stated(),
         premises.contradictions(),
-        question == null
+        /* question= */ question == null
             ? null
             : new QuestionJson(question.text(), question.howToFindOut(), question.options()),
         premises.brokerLogs());

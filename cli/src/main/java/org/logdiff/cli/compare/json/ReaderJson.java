@@ -24,14 +24,16 @@ record ReaderJson(
     GroupStanding.Lag lag = reader.lag();
     return new ReaderJson(
         reader.group(),
-        reader.isShareGroup() ? "share" : "consumer",
-        Names.of(reader.standing()).replace('_', '-'),
+        /* groupType= */ reader.isShareGroup() ? "share" : "consumer",
+        /* standing= */ Names.of(reader.standing()).replace('_', '-'),
         reader.replica(),
-        CitedFindings.listed(reader.fingerprints()),
+        /* fingerprints= */ CitedFindings.listed(reader.fingerprints()),
         reader.position(),
-        lag == null ? null : lag.toLastStableOffset(),
-        lag == null ? null : lag.toHighWatermark(),
+        /* lagToLastStableOffset= */ lag == null ? null : lag.toLastStableOffset(),
+        /* lagToHighWatermark= */ lag == null ? null : lag.toHighWatermark(),
         reader.statement(),
-        reader.exhibits().stream().map(each -> ExhibitJson.of(each, keys)).toList());
+        /* exhibits= */ reader.exhibits().stream()
+            .map(each -> ExhibitJson.of(each, keys))
+            .toList());
   }
 }

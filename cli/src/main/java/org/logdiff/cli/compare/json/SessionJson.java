@@ -32,7 +32,7 @@ public record SessionJson(
    */
   public record Note(String at, String place, String text) {
     public static Note of(Instant at, String place, String text) {
-      return new Note(at.truncatedTo(ChronoUnit.MILLIS).toString(), place, text);
+      return new Note(/* at= */ at.truncatedTo(ChronoUnit.MILLIS).toString(), place, text);
     }
 
     /** Where and when the note was taken, for people. */
@@ -52,9 +52,11 @@ public record SessionJson(
       Map<String, String> marks,
       List<Note> notes) {
     return new SessionJson(
-        seen.stream().map(each -> ExhibitJson.of(each, keys)).toList(),
+        /* seen= */ seen.stream().map(each -> ExhibitJson.of(each, keys)).toList(),
         notListed,
-        marks.entrySet().stream().map(mark -> new Mark(mark.getKey(), mark.getValue())).toList(),
-        List.copyOf(notes));
+        /* marks= */ marks.entrySet().stream()
+            .map(mark -> new Mark(/* name= */ mark.getKey(), /* place= */ mark.getValue()))
+            .toList(),
+        /* notes= */ List.copyOf(notes));
   }
 }

@@ -38,26 +38,30 @@ public record StateSummaryJson(
     Map<String, Integer> standings = new LinkedHashMap<>();
     state.partitions().forEach((each, all) -> standings.put(Names.hyphenated(each), all.size()));
     return new StateSummaryJson(
-        state.total(),
+        /* partitions= */ state.total(),
         state.comparedNow(),
         state.withOneReplica(),
         standings,
-        orNull(state.oldestVerdictMs()),
-        orNull(state.oldestVerdictAgeMs()),
+        /* oldestVerdictMs= */ orNull(state.oldestVerdictMs()),
+        /* oldestVerdictAgeMs= */ orNull(state.oldestVerdictAgeMs()),
         state.maxAgeMs(),
-        orNull(state.run().resumedRunMs()),
-        state.partitions().keySet().stream()
+        /* resumedRunMs= */ orNull(state.run().resumedRunMs()),
+        /* withoutVerdict= */ state.partitions().keySet().stream()
             .filter(each -> each != Standing.CONSISTENT && each != Standing.INCONSISTENT)
             .flatMap(each ->
                 names(state.partitions().get(each), showsNames).stream()
-                    .map(name -> new OpenJson(name, Names.hyphenated(each))))
+                    .map(name ->
+                        new OpenJson(
+                            /* partition= */ name, /* standing= */ Names.hyphenated(each))))
             .toList(),
-        names(state.run().overBudget(), showsNames),
-        names(state.vanished(), showsNames),
-        state.findings().stream().map(each -> EarlierFindingsJson.of(each, showsNames)).toList(),
-        showsNames ? GapJson.of(state.gaps()) : List.of(),
-        names(state.run().postponed(), showsNames),
-        names(shown.inconsistentElsewhere(), showsNames));
+        /* overBudget= */ names(state.run().overBudget(), showsNames),
+        /* vanished= */ names(state.vanished(), showsNames),
+        /* earlierFindings= */ state.findings().stream()
+            .map(each -> EarlierFindingsJson.of(each, showsNames))
+            .toList(),
+        /* gaps= */ showsNames ? GapJson.of(state.gaps()) : List.of(),
+        /* postponed= */ names(state.run().postponed(), showsNames),
+        /* inconsistentElsewhere= */ names(shown.inconsistentElsewhere(), showsNames));
   }
 
   private static List<String> names(List<TopicPartition> partitions, boolean showsNames) {

@@ -28,9 +28,9 @@ record TopicJson(
         topic.consistent(),
         topic.inconsistent(),
         topic.undetermined(),
-        count(topic, Severity.ERROR),
-        count(topic, Severity.WARNING),
-        count(topic, Severity.INFO),
+        /* errors= */ count(topic, Severity.ERROR),
+        /* warnings= */ count(topic, Severity.WARNING),
+        /* infos= */ count(topic, Severity.INFO),
         topic.findingsKnown());
   }
 

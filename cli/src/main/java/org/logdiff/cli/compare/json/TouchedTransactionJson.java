@@ -21,12 +21,12 @@ record TouchedTransactionJson(
     return new TouchedTransactionJson(
         transaction.producerId(),
         transaction.producerEpoch(),
-        Names.of(transaction.data()),
+        /* data= */ Names.of(transaction.data()),
         transaction.dataOn(),
-        Names.of(transaction.outcome()),
+        /* outcome= */ Names.of(transaction.outcome()),
         transaction.proof(),
         transaction.isCertainlyOne(),
-        transaction.end() == null ? null : EndJson.of(transaction.end()),
+        /* end= */ transaction.end() == null ? null : EndJson.of(transaction.end()),
         transaction.endLostOn());
   }
 
@@ -40,8 +40,8 @@ record TouchedTransactionJson(
     static EndJson of(TouchedTransaction.End end) {
       return new EndJson(
           end.offset(),
-          end.kind() == null ? null : Names.of(end.kind()),
-          end.timestampMs() < 0 ? null : end.timestampMs(),
+          /* kind= */ end.kind() == null ? null : Names.of(end.kind()),
+          /* timestampMs= */ end.timestampMs() < 0 ? null : end.timestampMs(),
           end.fullOn(),
           end.emptiedOn());
     }

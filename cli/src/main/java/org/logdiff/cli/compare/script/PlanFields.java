@@ -3,14 +3,6 @@ package org.logdiff.cli.compare.script;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.KeyDeserializer;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -19,6 +11,15 @@ import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.KeyDeserializer;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /** Writes a {@link RepairPlan} as YAML, and reads it again. */
 public final class PlanFields {
@@ -38,7 +39,12 @@ public final class PlanFields {
   public static RepairPlan parse(String text) {
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(Integer.MAX_VALUE);
-    return FIELDS.convertValue(new Yaml(new SafeConstructor(options)).load(text), RepairPlan.class);
+    try {
+      return FIELDS.convertValue(
+          new Yaml(new SafeConstructor(options)).load(text), RepairPlan.class);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
   /** Shows that the fields are those that logdiff wrote. It is no signature. */
@@ -47,26 +53,29 @@ public final class PlanFields {
   }
 
   private static ObjectMapper mapper() {
-    ObjectMapper mapper =
-        new ObjectMapper()
-            .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL)
-            .registerModule(
+    JsonMapper.Builder mapper =
+        JsonMapper.builderWithJackson2Defaults()
+            .changeDefaultPropertyInclusion(any -> JsonInclude.Value.ALL_NON_NULL)
+            .addModule(
                 new SimpleModule()
                     .addSerializer(TopicPartition.class, ToStringSerializer.instance)
                     .addDeserializer(TopicPartition.class, new AsValue())
-                    .addKeyDeserializer(TopicPartition.class, new AsKey()));
-    mapper
-        .configOverride(boolean.class)
-        .setIncludeAsProperty(JsonInclude.Value.construct(JsonInclude.Include.NON_DEFAULT, null));
+                    .addKeyDeserializer(TopicPartition.class, new AsKey()))
+            .withConfigOverride(
+                boolean.class,
+                own ->
+                    own.setIncludeAsProperty(
+                        JsonInclude.Value.construct(JsonInclude.Include.NON_DEFAULT, null)));
     for (Class<?> type : List.of(List.class, Map.class, String.class)) {
-      mapper
-          .configOverride(type)
-          .setIncludeAsProperty(
-              JsonInclude.Value.construct(
-                  JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS))
-          .setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
+      mapper.withConfigOverride(
+          type,
+          own ->
+              own.setIncludeAsProperty(
+                      JsonInclude.Value.construct(
+                          JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS))
+                  .setNullHandling(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)));
     }
-    return mapper;
+    return mapper.build();
   }
 
   /** The partition of a name such as foo-0. */
@@ -76,11 +85,10 @@ public final class PlanFields {
         .orElseThrow(() -> new IllegalArgumentException(name + " is no partition"));
   }
 
-  private static final class AsValue extends JsonDeserializer<TopicPartition> {
+  private static final class AsValue extends ValueDeserializer<TopicPartition> {
     @Override
-    public TopicPartition deserialize(JsonParser parser, DeserializationContext context)
-        throws IOException {
-      return partition(parser.getText());
+    public TopicPartition deserialize(JsonParser parser, DeserializationContext context) {
+      return partition(parser.getString());
     }
   }
 

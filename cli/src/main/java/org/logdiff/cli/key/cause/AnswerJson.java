@@ -40,25 +40,31 @@ public record AnswerJson(
         answer.cause(),
         answer.summary(),
         answer.details(),
-        answer.advice().stream().map(Answer.Step::inWords).toList(),
-        answer.facts().map(KeyAnswer::withValue).orElse(List.of()).stream()
+        /* advice= */ answer.advice().stream().map(Answer.Step::inWords).toList(),
+        /* values= */ answer.facts().map(KeyAnswer::withValue).orElse(List.of()).stream()
             .map(each -> written(each, each.value().orElseThrow(), keys))
             .toList(),
-        answer.facts().flatMap(facts -> tombstone(facts, keys)).orElse(null),
-        answer.difference().map(ByteDifference::firstPosition).orElse(null));
+        /* tombstone= */ answer.facts().flatMap(facts -> tombstone(facts, keys)).orElse(null),
+        /* firstDifferingByte= */ answer
+            .difference()
+            .map(ByteDifference::firstPosition)
+            .orElse(null));
   }
 
   public static List<Removal> removals(KeyDiagnosis diagnosis) {
     return diagnosis.mayHaveLostTombstones().stream()
         .map(each ->
             new Removal(
-                each.partition().toString(),
-                each.lastExpiredGap(),
-                diagnosis.groups().isEmpty()
+                /* partition= */ each.partition().toString(),
+                /* upToOffset= */ each.lastExpiredGap(),
+                /* groups= */ diagnosis.groups().isEmpty()
                     ? null
                     : diagnosis.groupsNotPast(each, each.lastExpiredGap()).stream()
                         .map(commit ->
-                            new Group(Shown.group(commit.group()), commit.offset(), commit.atMs()))
+                            new Group(
+                                /* group= */ Shown.group(commit.group()),
+                                commit.offset(),
+                                /* committedAtMs= */ commit.atMs()))
                         .toList()))
         .toList();
   }
@@ -76,10 +82,11 @@ public record AnswerJson(
     String partition = stored.partition().toString();
     return new Written(
         partition,
-        KeyJson.of(keys.inPartition(partition, new KeyEvidence(stored.key().bytes())), keys),
+        /* key= */ KeyJson.of(
+            keys.inPartition(partition, new KeyEvidence(stored.key().bytes())), keys),
         write.offset(),
         write.timestampMs(),
-        write.producerId() < 0 ? null : write.producerId(),
-        Names.of(write.outcome()));
+        /* producerId= */ write.producerId() < 0 ? null : write.producerId(),
+        /* transaction= */ Names.of(write.outcome()));
   }
 }

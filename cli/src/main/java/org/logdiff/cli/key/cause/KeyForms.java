@@ -1,11 +1,5 @@
 package org.logdiff.cli.key.cause;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.command.key.KeyForm;
@@ -18,6 +12,12 @@ import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
 import org.logdiff.format.message.InternalTopic;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reduces a key to what it means: JSON with sorted fields and without white space, or the content
@@ -25,7 +25,7 @@ import org.logdiff.format.message.InternalTopic;
  */
 public final class KeyForms implements KeyForm.Reader {
   private static final ObjectMapper JSON =
-      JsonMapper.builder()
+      JsonMapper.builderWithJackson2Defaults()
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -67,7 +67,7 @@ public final class KeyForms implements KeyForm.Reader {
         key,
         json.map(KeyForms::meaning).orElse(key),
         json.isPresent() ? Kind.JSON : Kind.PLAIN,
-        json.map(node -> node.path("schema").path("name").textValue()),
+        json.map(node -> node.path("schema").path("name").stringValue(null)),
         Optional.empty(),
         0,
         headers);
@@ -84,7 +84,7 @@ public final class KeyForms implements KeyForm.Reader {
             .flatMap(KeyForms::tree)
             .or(() -> json(value))
             .map(KeyForms::payload)
-            .filter(node -> node.isNull() || "null".equals(node.textValue()))
+            .filter(node -> node.isNull() || "null".equals(node.stringValue(null)))
             .isPresent();
   }
 
@@ -128,7 +128,7 @@ public final class KeyForms implements KeyForm.Reader {
   private static Optional<JsonNode> tree(String text) {
     try {
       return Optional.of(JSON.readTree(text));
-    } catch (JsonProcessingException | NumberFormatException e) {
+    } catch (JacksonException | NumberFormatException e) {
       return Optional.empty();
     }
   }
@@ -142,11 +142,7 @@ public final class KeyForms implements KeyForm.Reader {
 
   private static Bytes meaning(JsonNode node) {
     JsonNode payload = payload(node);
-    try {
-      return Bytes.ofUtf8(
-          payload.isTextual() ? payload.textValue() : JSON.writeValueAsString(payload));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a tree that was read can be written", e);
-    }
+    return Bytes.ofUtf8(
+        payload.isString() ? payload.stringValue() : JSON.writeValueAsString(payload));
   }
 }

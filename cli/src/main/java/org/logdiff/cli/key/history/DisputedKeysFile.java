@@ -1,8 +1,5 @@
 package org.logdiff.cli.key.history;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.Collection;
@@ -28,6 +25,9 @@ import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.format.message.InternalTopic;
 import org.logdiff.format.message.MessageReading;
 import org.logdiff.format.message.MessageValue;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The file of {@code --disputed-keys}: a line of JSON for each key (docs/reference/plan.md). */
 public record DisputedKeysFile(EvidenceView view, BrokerNames names, RecordDecoder decoder) {
@@ -125,7 +125,7 @@ public record DisputedKeysFile(EvidenceView view, BrokerNames names, RecordDecod
     for (RecordHeader header : record.headers()) {
       headers
           .addObject()
-          .<ObjectNode>set("key", bytes(header.key()))
+          .set("key", bytes(header.key()))
           .set("value", header.value().map(DisputedKeysFile::bytes).orElse(null));
     }
   }

@@ -1,6 +1,5 @@
 package org.logdiff.cli.output.decode;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Writes an Avro datum as JSON while reading it. Avro's GenericDatumReader is not used, because it
@@ -90,7 +90,7 @@ final class AvroJson {
       case RECORD -> {
         json.writeStartObject();
         for (Schema.Field field : schema.getFields()) {
-          json.writeFieldName(field.name());
+          json.writeName(field.name());
           value(field.schema());
         }
         json.writeEndObject();
@@ -114,7 +114,7 @@ final class AvroJson {
     if (type.getType() == Schema.Type.RECORD
         && types.stream().anyMatch(other -> other != type && other.getType() == type.getType())) {
       out.next().writeStartObject();
-      out.next().writeFieldName(type.getFullName());
+      out.next().writeName(type.getFullName());
       value(type);
       out.next().writeEndObject();
     } else {
@@ -130,7 +130,7 @@ final class AvroJson {
       }
       for (long left = Math.abs(count); left != 0; left--) {
         if (hasNames) {
-          out.next().writeFieldName(string());
+          out.next().writeName(string());
         }
         value(type);
       }

@@ -1,8 +1,5 @@
 package org.logdiff.cli.output.decode;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +13,8 @@ import java.util.regex.Pattern;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 import org.logdiff.cli.output.decode.StoredSchema.Reference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Parses each Avro schema once, after the schemas that it needs. */
 final class AvroSchemas {
@@ -34,19 +33,14 @@ final class AvroSchemas {
   AvroSchemas(SchemaReferences referenced, Set<StoredSchema> files) {
     this.referenced = referenced;
     this.files = files;
-    ObjectMapper mapper = new ObjectMapper();
     for (StoredSchema file : files) {
-      try {
-        JsonNode type = mapper.readTree(file.text());
-        String name = type.path("name").asText();
-        String namespace = name.contains(".") ? "" : type.path("namespace").asText();
-        filesByType
-            .computeIfAbsent(
-                namespace.isEmpty() ? name : namespace + "." + name, any -> new ArrayList<>())
-            .add(file);
-      } catch (IOException e) {
-        throw new IllegalStateException(e); // GivenSchemas has parsed it
-      }
+      JsonNode type = JsonMapper.shared().readTree(file.text()); // GivenSchemas has parsed it
+      String name = type.path("name").asString("");
+      String namespace = name.contains(".") ? "" : type.path("namespace").asString("");
+      filesByType
+          .computeIfAbsent(
+              namespace.isEmpty() ? name : namespace + "." + name, any -> new ArrayList<>())
+          .add(file);
     }
   }
 

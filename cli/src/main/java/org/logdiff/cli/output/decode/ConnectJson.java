@@ -1,22 +1,24 @@
 package org.logdiff.cli.output.decode;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Base64;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the envelope of schema and payload that Kafka Connect's {@code JsonConverter} writes. */
 public final class ConnectJson {
   private static final ObjectMapper MAPPER =
-      new ObjectMapper()
+      JsonMapper.builderWithJackson2Defaults()
           .enable(
               DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
               DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
+          .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false)
+          .build();
 
   private ConnectJson() {}
 
@@ -24,7 +26,7 @@ public final class ConnectJson {
   public static Optional<JsonNode> parse(String text) {
     try {
       return Optional.of(MAPPER.readTree(text)).filter(tree -> !tree.isMissingNode());
-    } catch (JsonProcessingException | NumberFormatException e) {
+    } catch (JacksonException | NumberFormatException e) {
       return Optional.empty();
     }
   }
@@ -47,24 +49,24 @@ public final class ConnectJson {
   /** The payload of an envelope, and any other text as it is. */
   public static String withoutSchema(String text) {
     return payload(text)
-        .map(node -> node.isTextual() ? node.asText() : node.toString())
+        .map(node -> node.isString() ? node.asString("") : node.toString())
         .orElse(text);
   }
 
   private static JsonNode resolved(JsonNode schema, JsonNode value) {
-    String name = schema.path("name").asText();
+    String name = schema.path("name").asString("");
     if (value instanceof ObjectNode struct) {
       for (JsonNode field : schema.path("fields")) {
-        String fieldName = field.path("field").asText();
+        String fieldName = field.path("field").asString("");
         if (struct.has(fieldName)) {
           struct.set(fieldName, resolved(field, struct.get(fieldName)));
         }
       }
     } else if (name.equals("org.apache.kafka.connect.data.Decimal")) {
-      return decimal(value, schema.at("/parameters/scale").asInt()).orElse(value);
+      return decimal(value, schema.at("/parameters/scale").asInt(0)).orElse(value);
     } else if (value.isIntegralNumber() && value.canConvertToLong()) {
-      String time = AvroJson.time(avroTypeOf(name), value.asLong());
-      return time == null ? value : MAPPER.getNodeFactory().textNode(time);
+      String time = AvroJson.time(avroTypeOf(name), value.asLong(0));
+      return time == null ? value : MAPPER.getNodeFactory().stringNode(time);
     }
     return value;
   }
@@ -72,7 +74,7 @@ public final class ConnectJson {
   /** Empty unless the node has the bytes of an unscaled value in base64. */
   public static Optional<JsonNode> decimal(JsonNode unscaled, int scale) {
     try {
-      return Optional.ofNullable(unscaled.textValue())
+      return Optional.ofNullable(unscaled.stringValue(null))
           .map(text -> AvroJson.decimal(Base64.getDecoder().decode(text), scale))
           .flatMap(ConnectJson::parse);
     } catch (IllegalArgumentException e) {

@@ -1,8 +1,5 @@
 package org.logdiff.cli.output.decode;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +21,10 @@ import org.logdiff.cli.file.InputFile;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.cli.file.Unicode;
 import org.logdiff.format.disk.EvidenceView;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The schemas and descriptor sets that {@code --schemas} names. */
 final class GivenSchemas {
@@ -202,14 +203,13 @@ final class GivenSchemas {
     List<JsonNode> nodes = new ArrayList<>();
     // Reads one object, an array of objects, or one object on each line.
     try (MappingIterator<JsonNode> all =
-        new ObjectMapper().readerFor(JsonNode.class).readValues(text)) {
+        JsonMapper.shared().readerFor(JsonNode.class).readValues(text)) {
       all.readAll(nodes);
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new IOException(UndecodableException.of("it is not JSON", e).getMessage(), e);
     }
     Optional<SchemaId> id = id(name(file));
-    List<JsonNode> entries =
-        nodes.stream().filter(node -> node.path("schema").isTextual()).toList();
+    List<JsonNode> entries = nodes.stream().filter(node -> node.path("schema").isString()).toList();
     if (!entries.isEmpty()) {
       try {
         catalog.beginSource();

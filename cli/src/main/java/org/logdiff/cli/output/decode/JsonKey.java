@@ -1,10 +1,5 @@
 package org.logdiff.cli.output.decode;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.logdiff.cli.output.decode.DecodedField.Format;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A key that the user has given as JSON. The order of its fields and its white space do not count.
@@ -19,7 +19,7 @@ import org.logdiff.cli.output.decode.DecodedField.Format;
  */
 final class JsonKey {
   private static final ObjectReader READER =
-      new ObjectMapper().reader().with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+      JsonMapper.shared().reader().with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
   /** The names under which Avro's JSON encoding puts the value of a union. */
   private static final Set<String> AVRO_TYPES =
@@ -39,14 +39,14 @@ final class JsonKey {
   static Optional<JsonKey> of(String text) {
     return JsonOutput.compact(text)
         .flatMap(JsonKey::tree)
-        .filter(JsonNode::isContainerNode)
+        .filter(JsonNode::isContainer)
         .map(JsonKey::new);
   }
 
   private static Optional<JsonNode> tree(String json) {
     try {
       return Optional.of(READER.readTree(json));
-    } catch (IOException | NumberFormatException e) {
+    } catch (JacksonException | NumberFormatException e) {
       return Optional.empty();
     }
   }
@@ -111,7 +111,7 @@ final class JsonKey {
     }
     // Protobuf's JSON mapping puts 64-bit integers in quotes.
     return format == Format.PROTOBUF && (outer.isIntegralNumber() || inner.isIntegralNumber())
-        ? outer.asText().equals(inner.asText())
+        ? outer.asString("").equals(inner.asString(""))
         : outer.equals(inner);
   }
 

@@ -1,15 +1,17 @@
 package org.logdiff.cli.output.decode;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Collects the JSON of one key or value, within {@link DecodingLimits}. */
 public final class JsonOutput {
@@ -19,14 +21,14 @@ public final class JsonOutput {
   private final JsonGenerator generator;
   private final long mostChars;
 
-  JsonOutput(int payloadBytes) throws IOException {
-    generator = FACTORY.createGenerator(text);
+  JsonOutput(int payloadBytes) {
+    generator = FACTORY.createGenerator(ObjectWriteContext.empty(), text);
     mostChars = DecodingLimits.jsonChars(payloadBytes);
   }
 
   /** The generator for one more value. */
   JsonGenerator next() throws UndecodableException {
-    if (generator.getOutputContext().getNestingDepth() > DecodingLimits.DEPTH) {
+    if (generator.streamWriteContext().getNestingDepth() > DecodingLimits.DEPTH) {
       throw new UndecodableException(
           "it is nested more than " + DecodingLimits.DEPTH + " levels deep");
     }
@@ -36,7 +38,7 @@ public final class JsonOutput {
     return generator;
   }
 
-  String finish() throws IOException {
+  String finish() {
     generator.close();
     return text.toString();
   }
@@ -46,20 +48,20 @@ public final class JsonOutput {
    * digits, and repeated names are kept.
    */
   public static Optional<String> compact(String json) {
-    try (JsonParser parser = FACTORY.createParser(json)) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {
       JsonOutput out = new JsonOutput(json.length());
       do {
         JsonToken token = parser.nextToken();
         if (token == null) {
           return Optional.empty();
         } else if (token.isNumeric()) {
-          out.next().writeNumber(parser.getText());
+          out.next().writeNumber(parser.getString());
         } else {
           out.next().copyCurrentEvent(parser);
         }
-      } while (!parser.getParsingContext().inRoot());
+      } while (!parser.streamReadContext().inRoot());
       return parser.nextToken() == null ? Optional.of(out.finish()) : Optional.empty();
-    } catch (IOException | UndecodableException e) {
+    } catch (JacksonException | UndecodableException e) {
       return Optional.empty();
     }
   }
@@ -69,9 +71,9 @@ public final class JsonOutput {
     if (!json.startsWith("\"")) {
       return Optional.empty();
     }
-    try (JsonParser parser = FACTORY.createParser(json)) {
-      return Optional.ofNullable(parser.nextTextValue());
-    } catch (IOException e) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {
+      return Optional.ofNullable(parser.nextStringValue());
+    } catch (JacksonException e) {
       return Optional.empty();
     }
   }

@@ -1,6 +1,5 @@
 package org.logdiff.cli.output.decode;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -19,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Writes a Protobuf message as JSON. Fields that the message type does not know are shown by their
@@ -55,7 +55,9 @@ final class ProtobufJson {
       } else {
         json.group(fields(bytes));
       }
-      return new Result(json.out.finish(), json.hasUnknownFields && form != FieldForm.NUMBERED);
+      return new Result(
+          /* json= */ json.out.finish(),
+          /* hasUnknownFields= */ json.hasUnknownFields && form != FieldForm.NUMBERED);
     } catch (IOException e) {
       throw new UndecodableException(
           String.valueOf(e.getMessage()).contains("nesting")
@@ -97,7 +99,7 @@ final class ProtobufJson {
     }
     for (Map.Entry<FieldDescriptor, Object> entry : fields.entrySet()) {
       FieldDescriptor field = entry.getKey();
-      json.writeFieldName(field.getName());
+      json.writeName(field.getName());
       if (field.isMapField()) {
         map(field.getMessageType(), (List<?>) entry.getValue());
       } else if (field.isRepeated()) {
@@ -135,7 +137,7 @@ final class ProtobufJson {
     }
     out.next().writeStartObject();
     for (Object entry : entries) {
-      out.next().writeFieldName(scalar(key, ((Message) entry).getField(key)));
+      out.next().writeName(scalar(key, ((Message) entry).getField(key)));
       value(value, ((Message) entry).getField(value));
     }
     out.next().writeEndObject();
@@ -187,7 +189,7 @@ final class ProtobufJson {
                   + field.getLengthDelimitedList().size()
                   + field.getGroupList().size()
               > 1;
-      out.next().writeFieldName(entry.getKey().toString());
+      out.next().writeName(entry.getKey().toString());
       if (isRepeated) {
         out.next().writeStartArray();
       }
@@ -228,7 +230,7 @@ final class ProtobufJson {
       out.next().writeString(bytes.toStringUtf8());
     } else {
       out.next().writeStartObject();
-      out.next().writeBinaryField("base64", bytes.toByteArray());
+      out.next().writeBinaryProperty("base64", bytes.toByteArray());
       out.next().writeEndObject();
     }
   }

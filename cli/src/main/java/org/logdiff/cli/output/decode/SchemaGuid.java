@@ -1,6 +1,5 @@
 package org.logdiff.cli.output.decode;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -8,6 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The GUID of a registered schema. The topic {@code _schemas} does not store it: it is the MD5 of
@@ -45,13 +45,13 @@ final class SchemaGuid {
    * @throws IllegalArgumentException if the entry states a malformed GUID or MD5
    */
   static UUID of(JsonNode entry) {
-    if (entry.path("guid").isTextual()) {
-      return UUID.fromString(entry.get("guid").asText());
+    if (entry.path("guid").isString()) {
+      return UUID.fromString(entry.get("guid").asString(""));
     }
     // The registry stores the MD5 if it has encrypted some of the metadata that went into it.
     byte[] hash =
-        entry.path("md5").isTextual()
-            ? Base64.getDecoder().decode(entry.get("md5").asText())
+        entry.path("md5").isString()
+            ? Base64.getDecoder().decode(entry.get("md5").asString(""))
             : new SchemaGuid().hash(entry);
     if (hash.length != 2 * Long.BYTES) {
       throw new IllegalArgumentException("an MD5 has 16 bytes");
@@ -66,7 +66,7 @@ final class SchemaGuid {
       add(reference.path("name"));
       add(reference.path("subject"));
       md5.update(
-          ByteBuffer.allocate(Integer.BYTES).putInt(reference.path("version").asInt()).array());
+          ByteBuffer.allocate(Integer.BYTES).putInt(reference.path("version").asInt(0)).array());
     }
     if (entry.hasNonNull("metadata")) {
       md5.update((byte) 1);
@@ -83,15 +83,15 @@ final class SchemaGuid {
 
   private void addRule(JsonNode rule) {
     RULE_FIELDS.forEach(name -> add(rule.path(name)));
-    if (rule.path("disabled").asBoolean()) {
+    if (rule.path("disabled").asBoolean(false)) {
       md5.update((byte) 1);
     }
   }
 
   /** The registry writes its maps and sets in the sorted order in which it hashes them. */
   private void add(JsonNode node) {
-    if (node.isTextual()) {
-      md5.update(node.asText().getBytes(StandardCharsets.UTF_8));
+    if (node.isString()) {
+      md5.update(node.asString("").getBytes(StandardCharsets.UTF_8));
     } else if (node.isArray()) {
       node.forEach(this::add);
     } else {

@@ -1,8 +1,5 @@
 package org.logdiff.cli.output.decode;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,13 +14,17 @@ import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.Selection;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.disk.EvidenceView;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the topic in which a Schema Registry stores its schemas. */
 final class SchemaTopic implements InspectionListener {
   /** The default of the registry's {@code kafkastore.topic}. The topic has one partition. */
   static final String NAME = "_schemas";
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults().build();
 
   private final SchemasById catalog;
   private final Set<String> problems = new LinkedHashSet<>();
@@ -78,14 +79,14 @@ final class SchemaTopic implements InspectionListener {
     }
     try {
       JsonNode entry = MAPPER.readTree(value.toArray());
-      if (entry.path("schema").isTextual()) {
+      if (entry.path("schema").isString()) {
         if (!file.resolveSibling("").equals(replica)) {
           replica = file.resolveSibling("");
           catalog.beginSource();
         }
         catalog.add(entry, Optional.empty(), true);
       }
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (JacksonException | IllegalArgumentException e) {
       problems.add(file + " has records that are not in the format of a Schema Registry");
     }
   }

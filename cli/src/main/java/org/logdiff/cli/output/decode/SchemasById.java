@@ -1,6 +1,5 @@
 package org.logdiff.cli.output.decode;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.logdiff.cli.output.decode.StoredSchema.Reference;
 import org.logdiff.cli.output.decode.StoredSchema.Version;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Schemas by their ids. Nothing is ever removed, because records outlive the deletion of their
@@ -52,8 +52,8 @@ final class SchemasById {
    * @throws IllegalArgumentException if the entry states a malformed GUID
    */
   void add(JsonNode entry, Optional<SchemaId> known, boolean isInLog) {
-    String subject = entry.path("subject").asText("");
-    long id = entry.path("id").asLong();
+    String subject = entry.path("subject").asString("");
+    long id = entry.path("id").asLong(0);
     List<Reference> references = new ArrayList<>();
     for (JsonNode reference : entry.path("references")) {
       references.add(reference(reference, subject, isInLog ? id : 0));
@@ -61,16 +61,16 @@ final class SchemasById {
     StoredSchema schema =
         kept(
             new StoredSchema(
-                entry.path("schemaType").asText(StoredSchema.AVRO),
-                entry.path("schema").asText(),
+                entry.path("schemaType").asString(StoredSchema.AVRO),
+                entry.path("schema").asString(""),
                 references));
     if (schema == null) {
       return;
     }
-    (entry.path("id").isInt() ? Optional.of(SchemaId.of(entry.get("id").asInt())) : known)
+    (entry.path("id").isInt() ? Optional.of(SchemaId.of(entry.get("id").asInt(0))) : known)
         .ifPresent(stated -> index(stated, schema, subject));
     index(SchemaId.of(SchemaGuid.of(entry)), schema, subject);
-    Version version = new Version(subject, entry.path("version").asInt());
+    Version version = new Version(subject, entry.path("version").asInt(0));
     byVersion
         .computeIfAbsent(version, any -> new LinkedHashSet<>())
         .add(new Registration(schema, id));
@@ -85,11 +85,11 @@ final class SchemasById {
    * @param referrerId 0 if the order of the entries says nothing
    */
   private Reference reference(JsonNode stated, String referrer, long referrerId) {
-    String name = stated.path("name").asText();
+    String name = stated.path("name").asString("");
     Version version =
         new Version(
-            Subjects.referenced(stated.path("subject").asText(), referrer),
-            stated.path("version").asInt());
+            Subjects.referenced(stated.path("subject").asString(""), referrer),
+            stated.path("version").asInt(0));
     Long current = currentIds.get(version);
     if (current != null) {
       return new Reference(name, version, current, current);

@@ -1,15 +1,14 @@
 package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
-import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.Collection;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * Marks a field that holds a broker's name, or a list of such names. {@link JsonDocument} writes
@@ -21,10 +20,9 @@ import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 @JsonSerialize(using = BrokerName.AsStored.class)
 public @interface BrokerName {
   /** Writes a name, or each name of a list, as the stored name. */
-  final class AsStored extends JsonSerializer<Object> {
+  final class AsStored extends ValueSerializer<Object> {
     @Override
-    public void serialize(Object value, JsonGenerator out, SerializerProvider provider)
-        throws IOException {
+    public void serialize(Object value, JsonGenerator out, SerializationContext provider) {
       if (value instanceof Collection<?> several) {
         out.writeStartArray();
         for (Object each : several) {

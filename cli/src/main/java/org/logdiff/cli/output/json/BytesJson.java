@@ -50,10 +50,12 @@ public record BytesJson(
     Bytes content = bytes.get();
     Optional<String> text = shown ? WellFormedText.of(content) : Optional.empty();
     return new BytesJson(
-        content.length(),
-        shown ? KeyDigest.of(content) : ListingDigest.of(content),
-        text.orElse(null),
-        shown && text.isEmpty() ? Base64.getEncoder().encodeToString(content.toArray()) : null,
+        /* size= */ content.length(),
+        /* hash= */ shown ? KeyDigest.of(content) : ListingDigest.of(content),
+        /* text= */ text.orElse(null),
+        /* base64= */ shown && text.isEmpty()
+            ? Base64.getEncoder().encodeToString(content.toArray())
+            : null,
         decoded,
         decodingNote,
         message);

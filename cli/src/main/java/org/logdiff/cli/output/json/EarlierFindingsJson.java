@@ -27,15 +27,15 @@ public record EarlierFindingsJson(
   public static EarlierFindingsJson of(StateSummary.Remembered findings, boolean showsNames) {
     StoredFindings stored = findings.stored();
     return new EarlierFindingsJson(
-        showsNames ? findings.partition().toString() : null,
+        /* partition= */ showsNames ? findings.partition().toString() : null,
         stored.id(),
-        Names.of(stored.severity()),
-        showsNames ? stored.storedName() : null,
+        /* severity= */ Names.of(stored.severity()),
+        /* replica= */ showsNames ? stored.storedName() : null,
         findings.count(),
-        showsNames ? stored.fingerprint() : null,
+        /* groupFingerprint= */ showsNames ? stored.fingerprint() : null,
         stored.foundAtMs(),
-        showsNames ? stored.fingerprint() : null,
-        stored.doubt() == Doubt.NONE ? null : Names.hyphenated(stored.doubt()),
+        /* fingerprint= */ showsNames ? stored.fingerprint() : null,
+        /* doubt= */ stored.doubt() == Doubt.NONE ? null : Names.hyphenated(stored.doubt()),
         stored.symptoms().wrongOffsets(),
         stored.firstFoundAtMs(),
         findings.isLeftOnBroker(),

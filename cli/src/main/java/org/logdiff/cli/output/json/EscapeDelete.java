@@ -1,10 +1,10 @@
 package org.logdiff.cli.output.json;
 
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.CharacterEscapes;
 
 /** Escapes the one control character that JSON lets through. */
-public final class EscapeDelete extends CharacterEscapes {
+final class EscapeDelete extends CharacterEscapes {
   private static final long serialVersionUID = 1;
 
   @Override

@@ -19,9 +19,9 @@ record ExaminedFileJson(
     String sha256) {
   static ExaminedFileJson of(ExaminedFile file) {
     return new ExaminedFileJson(
-        file.path().toString(),
-        file.sizeBytes(),
-        Instant.ofEpochMilli(file.lastModifiedMs()).toString(),
+        /* path= */ file.path().toString(),
+        /* size= */ file.sizeBytes(),
+        /* lastModified= */ Instant.ofEpochMilli(file.lastModifiedMs()).toString(),
         file.firstOffset(),
         file.lastOffset(),
         file.hasChanged(),

@@ -36,20 +36,20 @@ public record ExhibitJson(
     Optional<ExhibitContent> content = Optional.ofNullable(exhibit.content());
     return new ExhibitJson(
         exhibit.replica(),
-        exhibit.file().toString(),
+        /* file= */ exhibit.file().toString(),
         exhibit.position(),
         exhibit.length(),
         exhibit.offset(),
         exhibit.shows(),
-        content.filter(any -> showsHash).map(ExhibitContent::sha256).orElse(null),
-        content
+        /* sha256= */ content.filter(any -> showsHash).map(ExhibitContent::sha256).orElse(null),
+        /* header= */ content
             .flatMap(ExhibitContent::header)
             .map(each -> HeaderJson.of(each, showsHash))
             .orElse(null),
-        content
+        /* bytes= */ content
             .flatMap(ExhibitContent::bytes)
             .map(bytes -> Base64.getEncoder().encodeToString(bytes.toArray()))
             .orElse(null),
-        DUMP_COMMANDS.to(exhibit.file()).orElse(null));
+        /* dumpCommand= */ DUMP_COMMANDS.to(exhibit.file()).orElse(null));
   }
 }

@@ -2,7 +2,6 @@ package org.logdiff.cli.output.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.util.List;
 import org.logdiff.analysis.advice.plan.words.Remedies;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
@@ -16,6 +15,7 @@ import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
 import org.logdiff.analysis.report.TimelineEntry;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /** One finding. */
 public record FindingJson(
@@ -50,27 +50,31 @@ public record FindingJson(
     return new FindingJson(
         finding.kind().id(),
         finding.fingerprint(),
-        Names.of(finding.severity()),
-        Names.of(finding.confidence()),
-        Names.of(finding.certainty()),
+        /* severity= */ Names.of(finding.severity()),
+        /* confidence= */ Names.of(finding.confidence()),
+        /* certainty= */ Names.of(finding.certainty()),
         finding.replica(),
         finding.offset(),
-        finding.candidateOffsets().stream().map(Names::of).toList(),
-        KeyJson.of(finding.key(), keys),
+        /* candidateOffsets= */ finding.candidateOffsets().stream().map(Names::of).toList(),
+        /* key= */ KeyJson.of(finding.key(), keys),
         finding.producerId(),
-        FindingCertainty.summaryOf(finding),
-        finding.reasoning().stream().map(StepJson::of).toList(),
-        finding.timeline().stream().map(entry -> TimelineJson.of(entry, finding)).toList(),
+        /* summary= */ FindingCertainty.summaryOf(finding),
+        /* reasoning= */ finding.reasoning().stream().map(StepJson::of).toList(),
+        /* timeline= */ finding.timeline().stream()
+            .map(entry -> TimelineJson.of(entry, finding))
+            .toList(),
         finding.assumptions(),
-        finding.readings().stream().map(ReadingJson::of).toList(),
-        finding.effects().stream().map(EffectJson::of).toList(),
+        /* readings= */ finding.readings().stream().map(ReadingJson::of).toList(),
+        /* effects= */ finding.effects().stream().map(EffectJson::of).toList(),
         remedy,
-        finding.exhibits().stream().map(each -> ExhibitJson.of(each, keys)).toList(),
-        finding.detail().citations().stream()
+        /* exhibits= */ finding.exhibits().stream()
+            .map(each -> ExhibitJson.of(each, keys))
+            .toList(),
+        /* logLines= */ finding.detail().citations().stream()
             .map(each -> new LogLineJson(each.file(), each.line(), each.shows()))
             .toList(),
-        PictureJson.of(finding.picture()),
-        finding.fault() == null ? null : FaultJson.of(finding.fault()));
+        /* picture= */ PictureJson.of(finding.picture()),
+        /* fault= */ finding.fault() == null ? null : FaultJson.of(finding.fault()));
   }
 
   /** A step of the reasoning. */
@@ -78,7 +82,8 @@ public record FindingJson(
 
   record StepJson(String confidence, String statement, String rule) {
     static StepJson of(Step step) {
-      return new StepJson(Names.of(step.confidence()), step.statement(), step.rule());
+      return new StepJson(
+          /* confidence= */ Names.of(step.confidence()), step.statement(), step.rule());
     }
   }
 
@@ -93,13 +98,15 @@ public record FindingJson(
       @JsonInclude(JsonInclude.Include.NON_NULL) Boolean onlyPossibleOutage) {
     static TimelineJson of(TimelineEntry entry, Finding finding) {
       return new TimelineJson(
-          Names.of(entry.confidence()),
+          /* confidence= */ Names.of(entry.confidence()),
           entry.statement(),
           entry.rule(),
           entry.fromMs(),
           entry.untilMs(),
-          entry.isAbsence(),
-          entry.isAbsence() ? LossDetail.hasOnlyOneOutage(finding) : null);
+          /* outOfIsr= */ entry.isAbsence(),
+          /* onlyPossibleOutage= */ entry.isAbsence()
+              ? LossDetail.hasOnlyOneOutage(finding)
+              : null);
     }
   }
 
@@ -111,7 +118,7 @@ public record FindingJson(
           reading.kind().id(),
           reading.replica(),
           reading.assumptions(),
-          reading.faults().stream().map(FaultJson::of).toList());
+          /* faults= */ reading.faults().stream().map(FaultJson::of).toList());
     }
   }
 
@@ -128,7 +135,7 @@ public record FindingJson(
           effect.isolationLevel(),
           effect.statement(),
           effect.replicas(),
-          SeenJson.of(effect.seen()));
+          /* seen= */ SeenJson.of(effect.seen()));
     }
   }
 
@@ -138,8 +145,8 @@ public record FindingJson(
       return seen == null
           ? null
           : new SeenJson(
-              Names.hyphenated(seen.kind()),
-              seen.offset() < 0 ? null : seen.offset(),
+              /* kind= */ Names.hyphenated(seen.kind()),
+              /* offset= */ seen.offset() < 0 ? null : seen.offset(),
               seen.isCommitted());
     }
   }
@@ -149,7 +156,8 @@ public record FindingJson(
     static PictureJson of(Picture picture) {
       return picture == null
           ? null
-          : new PictureJson(picture.replicas(), picture.rows().stream().map(RowJson::of).toList());
+          : new PictureJson(
+              picture.replicas(), /* rows= */ picture.rows().stream().map(RowJson::of).toList());
     }
   }
 
@@ -161,8 +169,8 @@ public record FindingJson(
       @JsonProperty("isSubject") boolean isSubject) {
     static RowJson of(Picture.Row row) {
       return new RowJson(
-          Names.of(row.offsets()),
-          row.cells().stream().map(Names::of).toList(),
+          /* offsets= */ Names.of(row.offsets()),
+          /* cells= */ row.cells().stream().map(Names::of).toList(),
           row.what(),
           row.isSubject());
     }
@@ -177,11 +185,11 @@ public record FindingJson(
       List<List<Long>> records) {
     static FaultJson of(Fault fault) {
       return new FaultJson(
-          Names.of(fault.event()).replace('_', '-'),
+          /* event= */ Names.of(fault.event()).replace('_', '-'),
           fault.producerId(),
-          fault.place().stream().map(Names::of).toList(),
+          /* place= */ fault.place().stream().map(Names::of).toList(),
           fault.isPlaceAssumed(),
-          fault.records().stream().map(Names::of).toList());
+          /* records= */ fault.records().stream().map(Names::of).toList());
     }
   }
 }

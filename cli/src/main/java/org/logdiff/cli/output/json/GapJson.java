@@ -13,6 +13,10 @@ public record GapJson(String partition, long fromMs, long untilMs, long lengthMs
 
   private static GapJson of(TopicPartition partition, Gap gap) {
     return new GapJson(
-        partition.toString(), gap.fromMs(), gap.untilMs(), gap.lengthMs(), gap.horizonMs());
+        /* partition= */ partition.toString(),
+        gap.fromMs(),
+        gap.untilMs(),
+        gap.lengthMs(),
+        gap.horizonMs());
   }
 }

@@ -27,7 +27,7 @@ public record HeaderJson(
         header.batchLength(),
         header.partitionLeaderEpoch(),
         header.magic(),
-        showsCrc ? header.crc() : null,
+        /* crc= */ showsCrc ? header.crc() : null,
         header.attributes(),
         header.lastOffsetDelta(),
         header.baseTimestamp(),

@@ -1,13 +1,5 @@
 package org.logdiff.cli.output.json;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -16,12 +8,28 @@ import java.util.stream.IntStream;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.console.Utf8Writer;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /** How a document is written. All ASCII, the rest escaped, so that it is safe to look at. */
 public final class JsonDocument {
-  private static final JsonMapper MAPPER = newMapper();
+  private static final JsonMapper MAPPER =
+      asciiMapper()
+          .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
+          .addMixIn(ReplicaSummary.class, NamedReplica.class)
+          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+          .build();
   private static final ObjectWriter WRITER =
-      MAPPER.writer(new DefaultPrettyPrinter().withObjectIndenter(new Indentation()));
+      MAPPER.writer().with(new DefaultPrettyPrinter().withObjectIndenter(new Indentation()));
 
   private JsonDocument() {}
 
@@ -31,10 +39,14 @@ public final class JsonDocument {
   public static void write(Object document, BrokerNames names, Writer out) throws IOException {
     ObjectWriter ofParts = WRITER.withAttribute(BrokerNames.class, names);
     ObjectWriter writer = ofParts.withAttribute(ObjectWriter.class, ofParts);
-    if (out instanceof Utf8Writer ascii) {
-      writer.writeValue(ascii.bytes(), document);
-    } else {
-      writer.writeValue(out, document);
+    try {
+      if (out instanceof Utf8Writer ascii) {
+        writer.writeValue(ascii.bytes(), document);
+      } else {
+        writer.writeValue(out, document);
+      }
+    } catch (JacksonIOException e) {
+      throw e.getCause();
     }
     out.write('\n');
   }
@@ -49,16 +61,14 @@ public final class JsonDocument {
     return "\n" + "  ".repeat(level);
   }
 
-  private static JsonMapper newMapper() {
-    JsonMapper mapper =
-        JsonMapper.builder()
-            .addModule(new SimpleModule().addSerializer(Path.class, ToStringSerializer.instance))
-            .addMixIn(ReplicaSummary.class, NamedReplica.class)
-            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
-            .disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
-            .build();
-    mapper.getFactory().setCharacterEscapes(new EscapeDelete());
-    return mapper;
+  /** Escapes all but printable ASCII, and keeps the order in which a record has its fields. */
+  public static JsonMapper.Builder asciiMapper() {
+    return JsonMapper.builder(
+            JsonFactory.builderWithJackson2Defaults()
+                .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+                .characterEscapes(new EscapeDelete())
+                .build())
+        .configureForJackson2();
   }
 
   /** Two blanks for each level. A third of a large document is these, so they are encoded once. */
@@ -67,7 +77,7 @@ public final class JsonDocument {
         IntStream.range(0, 16).mapToObj(level -> new SerializedString(lineBreak(level))).toList();
 
     @Override
-    public void writeIndentation(JsonGenerator out, int level) throws IOException {
+    public void writeIndentation(JsonGenerator out, int level) {
       out.writeRaw(
           level < levels.size() ? levels.get(level) : new SerializedString(lineBreak(level)));
     }

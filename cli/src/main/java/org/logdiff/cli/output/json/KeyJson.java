@@ -30,10 +30,14 @@ public record KeyJson(
     boolean shown = disclosure.shows(key.bytes());
     Optional<String> text = WellFormedText.of(key.bytes());
     return new KeyJson(
-        key.bytes().length(),
-        disclosure.digestOrNull(key.bytes()),
-        shown ? text.orElse(null) : null,
-        shown && text.isEmpty() ? Base64.getEncoder().encodeToString(key.bytes().toArray()) : null,
-        key.decoded() == null ? null : disclosure.decoded(key, UnaryOperator.identity()));
+        /* size= */ key.bytes().length(),
+        /* hash= */ disclosure.digestOrNull(key.bytes()),
+        /* text= */ shown ? text.orElse(null) : null,
+        /* base64= */ shown && text.isEmpty()
+            ? Base64.getEncoder().encodeToString(key.bytes().toArray())
+            : null,
+        /* decoded= */ key.decoded() == null
+            ? null
+            : disclosure.decoded(key, UnaryOperator.identity()));
   }
 }

@@ -6,6 +6,8 @@ import org.logdiff.analysis.diagnosis.assess.MarkerCertainty;
 public record MarkerCertaintyJson(String replica, String type, String offset) {
   public static MarkerCertaintyJson of(MarkerCertainty certainty) {
     return new MarkerCertaintyJson(
-        Names.of(certainty.replica()), Names.of(certainty.type()), Names.of(certainty.offset()));
+        /* replica= */ Names.of(certainty.replica()),
+        /* type= */ Names.of(certainty.type()),
+        /* offset= */ Names.of(certainty.offset()));
   }
 }

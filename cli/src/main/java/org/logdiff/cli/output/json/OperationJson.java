@@ -18,9 +18,9 @@ record OperationJson(String type, NodesJson nodes, int instruction) {
     return IntStream.range(0, operations.size())
         .mapToObj(i ->
             new OperationJson(
-                Names.hyphenated(operations.get(i).type()),
-                NodesJson.of(operations.get(i).nodes()),
-                places.get(i)))
+                /* type= */ Names.hyphenated(operations.get(i).type()),
+                /* nodes= */ NodesJson.of(operations.get(i).nodes()),
+                /* instruction= */ places.get(i)))
         .toList();
   }
 
@@ -28,8 +28,10 @@ record OperationJson(String type, NodesJson nodes, int instruction) {
       String scope, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<NodeJson> listed) {
     static NodesJson of(Nodes nodes) {
       return new NodesJson(
-          Names.hyphenated(nodes.scope()),
-          nodes.brokers().stream().map(each -> new NodeJson(each.name(), each.nodeId())).toList());
+          /* scope= */ Names.hyphenated(nodes.scope()),
+          /* listed= */ nodes.brokers().stream()
+              .map(each -> new NodeJson(each.name(), each.nodeId()))
+              .toList());
     }
   }
 

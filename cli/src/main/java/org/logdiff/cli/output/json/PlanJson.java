@@ -36,15 +36,18 @@ public record PlanJson(
 
   public static PlanJson of(Plan plan, KeyDisclosure keys, GivenInputs inputs) {
     return new PlanJson(
-        plan.assessments().stream().filter(each -> !each.isLogDir()).map(PresentJson::of).toList(),
-        plan.steps().stream()
+        /* partitions= */ plan.assessments().stream()
+            .filter(each -> !each.isLogDir())
+            .map(PresentJson::of)
+            .toList(),
+        /* steps= */ plan.steps().stream()
             .map(step ->
                 new StepJson(
-                    PlanWords.title(step),
-                    ActionJson.of(step.inOrder(), keys, inputs),
-                    ActionJson.of(step.alternatives(), keys, inputs)))
+                    /* title= */ PlanWords.title(step),
+                    /* actions= */ ActionJson.of(step.inOrder(), keys, inputs),
+                    /* alternatives= */ ActionJson.of(step.alternatives(), keys, inputs)))
             .toList(),
-        PlanWords.variables(plan));
+        /* variables= */ PlanWords.variables(plan));
   }
 
   /** A partition as last known. */
@@ -65,17 +68,19 @@ public record PlanJson(
       return new PresentJson(
           assessment.partition(),
           assessment.topicId(),
-          isKnown ? placement.leader() : null,
+          /* leader= */ isKnown ? placement.leader() : null,
           placement.leaderSinceMs(),
-          isKnown ? placement.replicas().get(0) : null,
-          isKnown ? placement.replicas() : null,
-          isKnown ? placement.isr() : null,
-          isKnown ? placement.elr() : null,
+          /* preferredLeader= */ isKnown ? placement.replicas().get(0) : null,
+          /* replicas= */ isKnown ? placement.replicas() : null,
+          /* isr= */ isKnown ? placement.isr() : null,
+          /* elr= */ isKnown ? placement.elr() : null,
           placement.asOfMs(),
-          assessment.replicas().stream()
+          /* states= */ assessment.replicas().stream()
               .map(replica ->
                   new StateJson(
-                      replica.name(), replica.broker().nodeId(), Names.hyphenated(replica.state())))
+                      /* replica= */ replica.name(),
+                      replica.broker().nodeId(),
+                      /* state= */ Names.hyphenated(replica.state())))
               .toList());
     }
   }
@@ -108,22 +113,26 @@ public record PlanJson(
       Advice advice = PlanWords.of(action);
       List<AskedKeys.Key> asked = AskedKeys.of(action);
       return new ActionJson(
-          action.type().id(),
-          Names.hyphenated(action.effect()),
-          action.broker() == null ? null : action.broker().name(),
-          action.broker() == null ? null : action.broker().nodeId(),
-          action.targets().stream()
+          /* type= */ action.type().id(),
+          /* effect= */ Names.hyphenated(action.effect()),
+          /* broker= */ action.broker() == null ? null : action.broker().name(),
+          /* nodeId= */ action.broker() == null ? null : action.broker().nodeId(),
+          /* targets= */ action.targets().stream()
               .map(target -> TargetJson.of(action, target, asked, keys))
               .toList(),
-          action.preconditions().stream()
-              .map(each -> new PreconditionJson(each.id(), PlanWords.of(each, action)))
+          /* preconditions= */ action.preconditions().stream()
+              .map(each ->
+                  new PreconditionJson(
+                      /* type= */ each.id(), /* text= */ PlanWords.of(each, action)))
               .toList(),
           advice.title(),
-          advice.instructions().stream().map(each -> InstructionJson.of(each, inputs)).toList(),
+          /* instructions= */ advice.instructions().stream()
+              .map(each -> InstructionJson.of(each, inputs))
+              .toList(),
           advice.risk(),
-          action.bytesToCopy().stream().boxed().findFirst().orElse(null),
-          OperationJson.of(action.operations(), advice),
-          advice.undo().stream().map(UndoJson::of).toList());
+          /* bytesToCopy= */ action.bytesToCopy().stream().boxed().findFirst().orElse(null),
+          /* operations= */ OperationJson.of(action.operations(), advice),
+          /* undo= */ advice.undo().stream().map(UndoJson::of).toList());
     }
   }
 
@@ -152,13 +161,13 @@ public record PlanJson(
           action.type() == ClusterAction.ABORT_TRANSACTION
               || action.type() == ClusterAction.EXPORT_RECORDS;
       return new TargetJson(
-          target.assessment().isLogDir() ? null : target.partition(),
-          target.sources().stream().map(AssessedReplica::name).toList(),
-          action.type() == ClusterAction.RESTORE_PREFERRED_LEADERS
+          /* partition= */ target.assessment().isLogDir() ? null : target.partition(),
+          /* sources= */ target.sources().stream().map(AssessedReplica::name).toList(),
+          /* replicas= */ action.type() == ClusterAction.RESTORE_PREFERRED_LEADERS
               ? target.leaders().assigned()
               : target.leaders().order(),
           target.files(),
-          LazyList.map(
+          /* keys= */ LazyList.map(
               isOfKeys
                   ? target.keys()
                   : action.type() == ClusterAction.ASK_ABOUT_ENTRIES
@@ -167,11 +176,11 @@ public record PlanJson(
                           ? target.assessment().disputes().downstream().rewrittenKeys()
                           : askedIn(target, asked),
               key -> KeyJson.of(key, keys)),
-          action.type() == ClusterAction.COMMIT_TRANSACTION
+          /* offsets= */ action.type() == ClusterAction.COMMIT_TRANSACTION
               ? target.startOffsets()
               : isOfOffsets ? target.offsets() : List.of(),
-          target.preconditions().stream().map(Precondition::id).toList(),
-          target.relief() == null ? null : ReliefJson.of(target.relief()));
+          /* preconditions= */ target.preconditions().stream().map(Precondition::id).toList(),
+          /* relief= */ target.relief() == null ? null : ReliefJson.of(target.relief()));
     }
   }
 
@@ -186,7 +195,7 @@ public record PlanJson(
       return new ReliefJson(
           relief.bytes(),
           relief.isEstimate(),
-          relief.offset() < 0 ? null : relief.offset(),
+          /* logStartOffset= */ relief.offset() < 0 ? null : relief.offset(),
           relief.records(),
           relief.recordsStillKept(),
           relief.settings());
@@ -197,7 +206,8 @@ public record PlanJson(
   record UndoJson(String text, List<String> undoCommands) {
     static UndoJson of(Advice.Instruction instruction) {
       return new UndoJson(
-          instruction.text(), instruction.commands().stream().map(Command::text).toList());
+          instruction.text(),
+          /* undoCommands= */ instruction.commands().stream().map(Command::text).toList());
     }
   }
 
@@ -211,8 +221,13 @@ public record PlanJson(
     static InstructionJson of(Advice.Instruction instruction, GivenInputs inputs) {
       return new InstructionJson(
           instruction.text(),
-          instruction.commands().stream().map(inputs::stating).map(Command::text).toList(),
-          instruction.hosts() == null ? null : OperationJson.NodesJson.of(instruction.hosts()),
+          /* commands= */ instruction.commands().stream()
+              .map(inputs::stating)
+              .map(Command::text)
+              .toList(),
+          /* hosts= */ instruction.hosts() == null
+              ? null
+              : OperationJson.NodesJson.of(instruction.hosts()),
           instruction.logDir());
     }
   }

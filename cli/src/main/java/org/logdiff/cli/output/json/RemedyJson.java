@@ -28,9 +28,11 @@ public record RemedyJson(
     static ActionJson of(Action action, boolean isInstead, UnaryOperator<Command> stating) {
       Advice advice = PlanWords.of(action);
       return new ActionJson(
-          Remedies.title(action, isInstead),
-          advice.instructions().stream().map(each -> StepJson.of(each, stating)).toList(),
-          advice.risk() == null ? "None." : advice.risk());
+          /* title= */ Remedies.title(action, isInstead),
+          /* steps= */ advice.instructions().stream()
+              .map(each -> StepJson.of(each, stating))
+              .toList(),
+          /* risk= */ advice.risk() == null ? "None." : advice.risk());
     }
   }
 
@@ -43,7 +45,7 @@ public record RemedyJson(
     static StepJson of(Advice.Instruction instruction, UnaryOperator<Command> stating) {
       return new StepJson(
           instruction.text(),
-          instruction.commands().isEmpty()
+          /* command= */ instruction.commands().isEmpty()
               ? null
               : instruction.commands().stream()
                   .map(stating)
@@ -69,8 +71,8 @@ public record RemedyJson(
     }
     String premises = assessment.facts().comparison().premises().inWords();
     return new RemedyJson(
-        assessment.correctNames(),
-        (new ReplicaWords(assessment).inWords() + " " + premises).strip(),
+        /* truthful= */ assessment.correctNames(),
+        /* truth= */ (new ReplicaWords(assessment).inWords() + " " + premises).strip(),
         actions);
   }
 
@@ -81,7 +83,10 @@ public record RemedyJson(
       Advice advice = PlanWords.of(action);
       for (int i = 0; i < advice.instructions().size(); i++) {
         StepJson step = StepJson.of(advice.instructions().get(i), stating);
-        steps.add(i > 0 ? step : new StepJson(advice.title() + ". " + step.text(), step.command()));
+        steps.add(
+            i > 0
+                ? step
+                : new StepJson(/* text= */ advice.title() + ". " + step.text(), step.command()));
       }
     }
     return steps;

@@ -1,18 +1,17 @@
 package org.logdiff.cli.output.json;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import java.io.IOException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
 
 /**
  * Encodes a field only once while its value stays the same, as the remedy of a loss's findings
  * does.
  */
-final class RepeatedValue extends JsonSerializer<Object> {
+final class RepeatedValue extends ValueSerializer<Object> {
   /** The last value of one field in one document. */
   private static final class Last {
     Object value;
@@ -21,20 +20,19 @@ final class RepeatedValue extends JsonSerializer<Object> {
   }
 
   @Override
-  public void serialize(Object value, JsonGenerator out, SerializerProvider provider)
-      throws IOException {
+  public void serialize(Object value, JsonGenerator out, SerializationContext provider) {
     // Only JsonDocument gives its writer. A tree, for example, could not take encoded text.
     if (!(provider.getAttribute(ObjectWriter.class) instanceof ObjectWriter writer)) {
-      provider.defaultSerializeValue(value, out);
+      provider.writeValue(out, value);
       return;
     }
     Last last = lastIn(provider);
-    int level = levelOf(out.getOutputContext());
+    int level = levelOf(out.streamWriteContext());
     if (level != last.level || !value.equals(last.value)) {
       last.value = value;
       last.level = level;
       last.encoded = null;
-      provider.defaultSerializeValue(value, out);
+      provider.writeValue(out, value);
       return;
     }
     if (last.encoded == null) {
@@ -45,7 +43,7 @@ final class RepeatedValue extends JsonSerializer<Object> {
     out.writeRawValue(last.encoded);
   }
 
-  private Last lastIn(SerializerProvider provider) {
+  private Last lastIn(SerializationContext provider) {
     if (provider.getAttribute(this) == null) {
       provider.setAttribute(this, new Last());
     }
@@ -53,7 +51,7 @@ final class RepeatedValue extends JsonSerializer<Object> {
   }
 
   /** Arrays are not indented. */
-  private static int levelOf(JsonStreamContext context) {
+  private static int levelOf(TokenStreamContext context) {
     return context == null ? 0 : (context.inObject() ? 1 : 0) + levelOf(context.getParent());
   }
 }

@@ -14,14 +14,14 @@ public record ReplicaJson(
     List<ExaminedFileJson> files) {
   public static ReplicaJson of(ReplicaSummary replica, Optional<ReplicaEvidence> evidence) {
     return new ReplicaJson(
-        replica,
-        evidence.map(ReplicaEvidence::lineage).orElse(List.of()).stream()
+        /* summary= */ replica,
+        /* leaderEpochs= */ evidence.map(ReplicaEvidence::lineage).orElse(List.of()).stream()
             .map(entry -> new LeaderEpochJson(entry.epoch(), entry.startOffset()))
             .toList(),
-        evidence.map(ReplicaEvidence::configuration).orElse(List.of()).stream()
+        /* configuration= */ evidence.map(ReplicaEvidence::configuration).orElse(List.of()).stream()
             .map(each -> new ConfigurationJson(each.name(), each.value(), each.from()))
             .toList(),
-        evidence.map(ReplicaEvidence::files).orElse(List.of()).stream()
+        /* files= */ evidence.map(ReplicaEvidence::files).orElse(List.of()).stream()
             .map(ExaminedFileJson::of)
             .toList());
   }

@@ -38,7 +38,8 @@ public final class RescueJson {
     json.put(
         "absentPartitions",
         report.absentPartitions().stream()
-            .map(each -> new AbsentJson(each.partition().toString(), each.replicas()))
+            .map(each ->
+                new AbsentJson(/* partition= */ each.partition().toString(), each.replicas()))
             .toList());
     json.put("failures", report.failures());
     json.put("notExamined", report.notExamined().stream().map(NotExaminedJson::of).toList());
@@ -81,7 +82,10 @@ public final class RescueJson {
         report.restoredMarkers().stream()
             .map(m ->
                 new MarkerJson(
-                    m.offset(), m.producerId(), m.isCommit() ? "COMMIT" : "ABORT", m.proof()))
+                    m.offset(),
+                    m.producerId(),
+                    /* type= */ m.isCommit() ? "COMMIT" : "ABORT",
+                    m.proof()))
             .toList());
     json.put("repairedMarkers", report.repairedMarkers());
     json.put("repairedEpochs", report.repairedEpochs());
@@ -128,8 +132,8 @@ public final class RescueJson {
             .map(t ->
                 new UnendedJson(
                     t.producerId(),
-                    new OffsetRange(t.firstOffset(), t.lastOffset()),
-                    Names.hyphenated(t.outcome()),
+                    /* offsets= */ new OffsetRange(t.firstOffset(), t.lastOffset()),
+                    /* outcome= */ Names.hyphenated(t.outcome()),
                     t.why()))
             .toList());
     json.put("leftOut", omissions.stream().map(LeftOutJson::of).toList());
@@ -156,9 +160,9 @@ public final class RescueJson {
     static LeftOutJson of(Entry entry) {
       return new LeftOutJson(
           entry.offsets(),
-          Names.hyphenated(entry.location()),
-          entry.directory().toString(),
-          entry.toString(),
+          /* location= */ Names.hyphenated(entry.location()),
+          /* directory= */ entry.directory().toString(),
+          /* why= */ entry.toString(),
           entry.isIntended());
     }
   }
@@ -175,13 +179,15 @@ public final class RescueJson {
       long fromOffset) {
     static HoleJson of(Hole hole) {
       return new HoleJson(
-          hole.offsetCount() == 0 ? null : new OffsetRange(hole.firstOffset(), hole.lastOffset()),
+          /* offsets= */ hole.offsetCount() == 0
+              ? null
+              : new OffsetRange(hole.firstOffset(), hole.lastOffset()),
           hole.isEndKnown(),
-          hole.file().toString(),
+          /* file= */ hole.file().toString(),
           hole.position(),
           hole.lengthBytes(),
           hole.why(),
-          hole.firstOffset());
+          /* fromOffset= */ hole.firstOffset());
     }
   }
 
@@ -204,19 +210,19 @@ public final class RescueJson {
       RescueStep step = reviewed.action();
       return new StepJson(
           advice.title(),
-          advice.instructions().stream()
+          /* instructions= */ advice.instructions().stream()
               .map(each -> PlanJson.InstructionJson.of(each, GivenInputs.UNKNOWN))
               .toList(),
           advice.risk(),
-          step.id(),
-          step instanceof RescueStep.OfSalvage salvage
+          /* type= */ step.id(),
+          /* partition= */ step instanceof RescueStep.OfSalvage salvage
                   && salvage.action() == RescueStep.SalvageAction.REPLACE_DIRECTORY
               ? salvage.replacement().partition().toString()
               : null,
-          OperationJson.of(step.operations(), advice),
-          Names.hyphenated(step.effect()),
-          reviewed.saves().stream().map(save -> save.type().id()).toList(),
-          advice.undo().stream().map(PlanJson.UndoJson::of).toList());
+          /* operations= */ OperationJson.of(step.operations(), advice),
+          /* effect= */ Names.hyphenated(step.effect()),
+          /* saves= */ reviewed.saves().stream().map(save -> save.type().id()).toList(),
+          /* undo= */ advice.undo().stream().map(PlanJson.UndoJson::of).toList());
     }
   }
 }

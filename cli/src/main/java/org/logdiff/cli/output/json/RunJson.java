@@ -16,12 +16,12 @@ public record RunJson(
   /** This process, from a time on until now. */
   public static RunJson since(Instant start, String host) {
     return new RunJson(
-        text(start),
-        text(Instant.now()),
-        System.getProperty("user.name"),
+        /* startedAt= */ text(start),
+        /* finishedAt= */ text(Instant.now()),
+        /* user= */ System.getProperty("user.name"),
         host,
-        System.getProperty("java.version"),
-        System.getProperty("os.name") + " " + System.getProperty("os.version"));
+        /* java= */ System.getProperty("java.version"),
+        /* system= */ System.getProperty("os.name") + " " + System.getProperty("os.version"));
   }
 
   private static String text(Instant time) {

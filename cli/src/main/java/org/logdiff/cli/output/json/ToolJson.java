@@ -10,6 +10,7 @@ import java.util.List;
  */
 public record ToolJson(String name, String version, String build, List<String> commandLine) {
   public static ToolJson of(String version, String build, List<String> arguments) {
-    return new ToolJson("logdiff", version, build, List.copyOf(arguments));
+    return new ToolJson(
+        /* name= */ "logdiff", version, build, /* commandLine= */ List.copyOf(arguments));
   }
 }

@@ -1,9 +1,10 @@
 package org.logdiff.cli.output.monitoring;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.logdiff.analysis.report.ComparisonReport;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What {@code watch} must know of a comparison in another process, and cannot read in the state
@@ -22,10 +23,14 @@ public record ComparisonOutcome(long failures, long replicasNotCompared, long fe
   }
 
   public static ComparisonOutcome read(Path file) throws IOException {
-    return new ObjectMapper().readValue(file.toFile(), ComparisonOutcome.class);
+    try {
+      return JsonMapper.shared().readValue(file, ComparisonOutcome.class);
+    } catch (JacksonException e) {
+      throw new IOException(e.getOriginalMessage(), e);
+    }
   }
 
   public void write(Appendable out) throws IOException {
-    out.append(new ObjectMapper().writeValueAsString(this));
+    out.append(JsonMapper.shared().writeValueAsString(this));
   }
 }

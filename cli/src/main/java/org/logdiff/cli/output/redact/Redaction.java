@@ -102,7 +102,13 @@ public final class Redaction {
   public RunJson of(RunJson run) {
     return salt == null
         ? run
-        : new RunJson(run.startedAt(), run.finishedAt(), null, null, run.java(), run.system());
+        : new RunJson(
+            run.startedAt(),
+            run.finishedAt(),
+            /* user= */ null,
+            /* host= */ null,
+            run.java(),
+            run.system());
   }
 
   /** The fingerprint that a redacted report shows. */

@@ -175,11 +175,11 @@ class BrowserTest {
     }
     browser.evaluate("[...document.querySelectorAll('details')].map(d => d.open = true).length");
     assertEquals(width, browser.evaluate("document.documentElement.scrollWidth").intValue());
-    assertEquals("", browser.evaluate(OVERFLOWS).textValue());
-    assertEquals("", browser.evaluate(OVERLAPS).textValue());
-    assertEquals("", browser.evaluate(UPON_EACH_OTHER).textValue());
-    assertEquals("", browser.evaluate(BROKEN_WORDS).textValue());
-    assertEquals("", browser.evaluate(UNEXPLAINED_MARKS).textValue());
+    assertEquals("", browser.evaluate(OVERFLOWS).stringValue(null));
+    assertEquals("", browser.evaluate(OVERLAPS).stringValue(null));
+    assertEquals("", browser.evaluate(UPON_EACH_OTHER).stringValue(null));
+    assertEquals("", browser.evaluate(BROKEN_WORDS).stringValue(null));
+    assertEquals("", browser.evaluate(UNEXPLAINED_MARKS).stringValue(null));
   }
 
   @ParameterizedTest
@@ -203,7 +203,7 @@ class BrowserTest {
         "rgb(164, 14, 38)",
         browser
             .evaluate("getComputedStyle(document.querySelector('header')).borderTopColor")
-            .textValue());
+            .stringValue(null));
     assertEquals(0, browser.evaluate("document.scripts.length").intValue());
     assertEquals(0, browser.evaluate("performance.getEntriesByType('resource').length").intValue());
   }

@@ -4,13 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -33,6 +29,8 @@ import org.logdiff.cli.output.json.ToolJson;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.disk.EvidenceView;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class JsonRendererTest {
   private static final String AWAY =
@@ -51,8 +49,8 @@ class JsonRendererTest {
     assertFields(
         root,
         "schema tool run isRedacted verdict verdictWithKnown replicasNotCompared metadataVersion topics partitions plan failures notExamined");
-    assertEquals("logdiff-evidence/1", root.get("schema").textValue());
-    assertEquals("inconsistent", root.get("verdict").textValue());
+    assertEquals("logdiff-evidence/1", root.get("schema").stringValue(null));
+    assertEquals("inconsistent", root.get("verdict").stringValue(null));
     assertEquals(
         "{\"name\":\"logdiff\",\"version\":\"1.0\",\"build\":null,\"commandLine\":[\"a\",\"b\"]}",
         root.get("tool").toString());
@@ -63,9 +61,9 @@ class JsonRendererTest {
     assertFields(
         partition,
         "partition topicId verdict compared coverage replicas transactions transactionsNotListed findings findingsNotListed findingsKnown readers remedy premises notExamined clusterId topic partitionNumber wrong probablyWrong right onlyMostLikely sinceMs since now groups impacts differingKeys placement consequence losses");
-    assertEquals("foo-0", partition.get("partition").textValue());
-    assertEquals("Lk3ZpXHxTqSyBv0pTqTz5A", partition.get("topicId").textValue());
-    assertEquals("inconsistent", partition.get("verdict").textValue());
+    assertEquals("foo-0", partition.get("partition").stringValue(null));
+    assertEquals("Lk3ZpXHxTqSyBv0pTqTz5A", partition.get("topicId").stringValue(null));
+    assertEquals("inconsistent", partition.get("verdict").stringValue(null));
     assertEquals("[0,34]", partition.get("compared").toString());
     assertEquals("0", partition.get("findingsNotListed").toString());
     assertEquals(3, partition.get("replicas").size());
@@ -80,11 +78,11 @@ class JsonRendererTest {
         finding,
         "id fingerprint severity confidence certainty replica offset candidateOffsets key producerId summary"
             + " reasoning timeline assumptions readings effects remedy exhibits picture fault");
-    assertEquals("lost-tombstone", finding.get("id").textValue());
-    assertEquals("3f2a90c1d0e4b7a6", finding.get("fingerprint").textValue());
-    assertEquals("error", finding.get("severity").textValue());
-    assertEquals("inferred", finding.get("confidence").textValue());
-    assertEquals("kafka2", finding.get("replica").textValue());
+    assertEquals("lost-tombstone", finding.get("id").stringValue(null));
+    assertEquals("3f2a90c1d0e4b7a6", finding.get("fingerprint").stringValue(null));
+    assertEquals("error", finding.get("severity").stringValue(null));
+    assertEquals("inferred", finding.get("confidence").stringValue(null));
+    assertEquals("kafka2", finding.get("replica").stringValue(null));
     assertEquals("3", finding.get("offset").toString());
     assertEquals("[[3,3]]", finding.get("candidateOffsets").toString());
     assertEquals("{\"size\":1,\"hash\":null}", finding.get("key").toString());
@@ -112,9 +110,9 @@ class JsonRendererTest {
         finding.get("exhibits").get(0).toString());
     assertTrue(finding.get("exhibits").get(1).get("offset").isNull());
     assertFields(finding.get("reasoning").get(2), "confidence statement rule");
-    assertEquals("derived", finding.get("reasoning").get(2).get("confidence").textValue());
-    assertEquals("5.1 d", finding.get("reasoning").get(2).get("rule").textValue());
-    assertEquals("Pause compaction of foo.", finding.get("remedy").get(1).asText());
+    assertEquals("derived", finding.get("reasoning").get(2).get("confidence").stringValue(null));
+    assertEquals("5.1 d", finding.get("reasoning").get(2).get("rule").stringValue(null));
+    assertEquals("Pause compaction of foo.", finding.get("remedy").get(1).asString());
     assertEquals(
         "{\"offsets\":[4,34],\"cells\":[\"damaged\",\"different\",\"outside\"],"
             + "\"what\":\"other keys\",\"isSubject\":false}",
@@ -176,17 +174,17 @@ class JsonRendererTest {
                         Reports.bareFinding(kind, Confidence.OBSERVED))),
                 false)
             .at("/partitions/0/findings/0");
-    assertEquals(kind.id(), finding.get("id").textValue());
+    assertEquals(kind.id(), finding.get("id").stringValue(null));
     assertEquals(
-        kind.severity().name().toLowerCase(Locale.ROOT), finding.get("severity").textValue());
-    assertEquals("observed", finding.get("confidence").textValue());
+        kind.severity().name().toLowerCase(Locale.ROOT), finding.get("severity").stringValue(null));
+    assertEquals("observed", finding.get("confidence").stringValue(null));
   }
 
   @ParameterizedTest
   @EnumSource
   void everyVerdict(Verdict verdict) throws IOException {
     JsonNode root = parse(Reports.of(Reports.partition("foo-0", verdict)), false);
-    assertEquals(verdict.name().toLowerCase(Locale.ROOT), root.get("verdict").textValue());
+    assertEquals(verdict.name().toLowerCase(Locale.ROOT), root.get("verdict").stringValue(null));
     assertEquals(root.get("verdict"), root.at("/partitions/0/verdict"));
   }
 
@@ -198,9 +196,10 @@ class JsonRendererTest {
     assertFalse(render(broken("secret-key"), false).contains("secret-key"));
     assertFields(key(Bytes.copyOf(new byte[] {(byte) 0xff, 0}), true), "size hash base64");
     assertEquals(
-        "/wA=", key(Bytes.copyOf(new byte[] {(byte) 0xff, 0}), true).get("base64").textValue());
+        "/wA=",
+        key(Bytes.copyOf(new byte[] {(byte) 0xff, 0}), true).get("base64").stringValue(null));
     assertFields(key(Bytes.copyOf(new byte[] {(byte) 0xff, 0}), false), "size hash");
-    assertEquals("", key(Bytes.ofUtf8(""), true).get("text").textValue());
+    assertEquals("", key(Bytes.ofUtf8(""), true).get("text").stringValue(null));
   }
 
   private static JsonNode key(Bytes key, boolean shown) throws IOException {
@@ -221,7 +220,7 @@ class JsonRendererTest {
     assertTrue(StandardCharsets.US_ASCII.newEncoder().canEncode(json));
     assertTrue(json.chars().allMatch(c -> c == '\n' || (c >= ' ' && c < 0x7f)), json);
     assertEquals(
-        evil, parse(broken(evil), true).at("/partitions/0/findings/0/key/text").textValue());
+        evil, parse(broken(evil), true).at("/partitions/0/findings/0/key/text").stringValue(null));
   }
 
   @Test
@@ -239,11 +238,7 @@ class JsonRendererTest {
   }
 
   private static void assertFields(JsonNode node, String expected) {
-    List<String> names = new ArrayList<>();
-    for (Iterator<String> each = node.fieldNames(); each.hasNext(); ) {
-      names.add(each.next());
-    }
-    assertEquals(List.of(expected.split(" ")), names);
+    assertEquals(List.of(expected.split(" ")), List.copyOf(node.propertyNames()));
   }
 
   private static JsonNode parse(ComparisonReport report, boolean showKeys) throws IOException {

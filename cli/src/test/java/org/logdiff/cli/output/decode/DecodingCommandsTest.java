@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +30,8 @@ import org.logdiff.cli.output.key.KeyDigest;
 import org.logdiff.cli.output.key.Salt;
 import org.logdiff.format.Bytes;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decoding in the commands. Broker 2 has missed the tombstones of two Avro keys, one of which has
@@ -40,8 +40,8 @@ import org.logdiff.samples.Effort;
 @Tag(Effort.SLOW)
 class DecodingCommandsTest {
   private static final List<JsonNode> ORDERS = Serialized.records("orders");
-  private static final String KEY = ORDERS.get(0).at("/key/json").asText();
-  private static final String VALUE = ORDERS.get(0).at("/value/json").asText();
+  private static final String KEY = ORDERS.get(0).at("/key/json").asString();
+  private static final String VALUE = ORDERS.get(0).at("/value/json").asString();
 
   @TempDir static Path cluster;
   @TempDir Path results;
@@ -174,7 +174,7 @@ class DecodingCommandsTest {
     assertEquals("0 1", offsets("--key", "{\"region\": \"eu\", \"id\": 17}"));
     assertEquals("0 1", offsets("--key", "/\"id\":17\\b/"));
     assertEquals("", offsets("--key", "17"));
-    assertEquals("0", offsets("--key", "0x" + ORDERS.get(0).at("/key/hex").asText()));
+    assertEquals("0", offsets("--key", "0x" + ORDERS.get(0).at("/key/hex").asString()));
     assertEquals(2, count(out(0, "key", "order-17", cluster, "-k"), "key \"order-17\" ("));
   }
 
@@ -318,7 +318,7 @@ class DecodingCommandsTest {
       assertEquals(Serialized.MAPPER.readTree(VALUE), values.get(1).get("decoded"));
       assertArrayEquals(
           Serialized.bytes(ORDERS.get(0).get("value")),
-          Base64.getDecoder().decode(values.get(0).get("base64").asText()));
+          Base64.getDecoder().decode(values.get(0).get("base64").asString()));
     }
   }
 
@@ -448,7 +448,7 @@ class DecodingCommandsTest {
             json,
             "--remedy-script",
             script);
-    assertHas(keys, "0x" + ORDERS.get(0).at("/key/hex").asText());
+    assertHas(keys, "0x" + ORDERS.get(0).at("/key/hex").asString());
     String all =
         keys
             + Files.readString(json)

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.cli.Main;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
 
 /** What only a JVM of its own shows: the classes that it loads, its heap, and archives. */
 @Timeout(600)
@@ -81,7 +81,7 @@ class DecodingProcessIT {
         Files.copy(file, archive);
       }
     }
-    String key = order.at("/key/json").asText();
+    String key = order.at("/key/json").asString();
     assertTrue(run(0, "-Xmx128m", "inspect", zip, "-p", "orders-0", "-k", "-j", "-").contains(key));
 
     Path slim = archives.resolve("slim.tar.zst");

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import java.io.IOException;
@@ -37,6 +35,8 @@ import org.logdiff.format.Bytes;
 import org.logdiff.format.batch.RecordHeader;
 import org.logdiff.format.disk.EvidenceView;
 import org.logdiff.samples.Effort;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class RecordDecoderTest {
   @TempDir Path logDir;
@@ -92,7 +92,7 @@ class RecordDecoderTest {
       RecordDecoder decoder, JsonNode record, Part part, byte[] data) {
     return decoder.decode(
         part,
-        record.get("topic").asText(),
+        record.get("topic").asString(),
         Bytes.copyOf(data),
         Stream.of(Serialized.record(record).headers())
             .map(header ->
@@ -116,7 +116,9 @@ class RecordDecoderTest {
       for (Part part : Part.values()) {
         DecodedField decoded = decode(decoder, record, part);
         assertEquals(
-            Optional.of(part(record, part).get(field).asText()), decoded.json(), decoded::toString);
+            Optional.of(part(record, part).get(field).asString()),
+            decoded.json(),
+            decoded::toString);
       }
     }
   }
@@ -152,7 +154,7 @@ class RecordDecoderTest {
     Files.copy(schemas.resolve("money.proto"), files.resolve("money.proto"));
     Path file = Files.copy(schemas.resolve("payment.proto"), files.resolve("payment.proto"));
     JsonNode payment = Serialized.records("payments").get(0);
-    Optional<String> json = Optional.of(payment.at("/value/json").asText());
+    Optional<String> json = Optional.of(payment.at("/value/json").asString());
     assertEquals(json, decode(decoder(files), payment, Part.VALUE).json());
     Files.move(file, files.resolve("13-payment.proto"));
     assertEquals(
@@ -229,7 +231,7 @@ class RecordDecoderTest {
       Path file = Files.writeString(files.resolve("13-self.proto"), text);
       DecodedField decoded = decode(decoder(file), payment, Part.VALUE);
       assertTrue(decoded.json().isPresent() || decoded.note().isPresent(), text);
-      if (decoded.json().equals(Optional.of(payment.at("/value/numbered").asText()))) {
+      if (decoded.json().equals(Optional.of(payment.at("/value/numbered").asString()))) {
         numbered++;
         assertTrue(decoded.note().isPresent(), text);
       }
@@ -493,7 +495,7 @@ class RecordDecoderTest {
     JsonNode order = Serialized.records("orders").get(0);
     assertEquals(
         DecodedField.of(
-                DecodedField.Format.AVRO, order.at("/value/json").asText(), "Avro, schema id 4")
+                DecodedField.Format.AVRO, order.at("/value/json").asString(), "Avro, schema id 4")
             .ofType(Optional.of("shop.Order")),
         decode(decoder(files), order, Part.VALUE));
     assertTrue(
@@ -505,7 +507,7 @@ class RecordDecoderTest {
     RecordDecoder decoder = decoder(Serialized.FOLDER.resolve("schemas"), Serialized.DESCRIPTORS);
     for (JsonNode order : Serialized.records("orders")) {
       DecodedField decoded = decode(decoder, order, Part.VALUE);
-      assertEquals(Optional.of(order.at("/value/json").asText()), decoded.json());
+      assertEquals(Optional.of(order.at("/value/json").asString()), decoded.json());
       assertTrue(decoded.note().orElseThrow().endsWith("is unknown; guessed order.avsc"));
     }
     JsonNode payment = Serialized.records("payments").get(0);
@@ -513,7 +515,7 @@ class RecordDecoderTest {
         Optional.of("schema id 13 is unknown; guessed shop.Payment"),
         decode(decoder, payment, Part.VALUE).note());
     DecodedField numbered = decode(decoder(), payment, Part.VALUE);
-    assertEquals(Optional.of(payment.at("/value/numbered").asText()), numbered.json());
+    assertEquals(Optional.of(payment.at("/value/numbered").asString()), numbered.json());
     assertEquals(Optional.of("schema id 13 is unknown; guessed Protobuf"), numbered.note());
   }
 
@@ -530,13 +532,13 @@ class RecordDecoderTest {
   @Test
   void protobufWithoutASchemaIdNeedsItsTypeNamed() {
     JsonNode value = Serialized.records("payments").get(1).get("value");
-    String hex = value.get("hex").asText();
+    String hex = value.get("hex").asString();
     assertEquals(DecodedField.NOTHING, decode(decoder(Serialized.DESCRIPTORS), hex));
     RecordDecoder named =
         decoder(
             new MessageTypes(Optional.empty(), Optional.of("shop.Payment")),
             Serialized.DESCRIPTORS);
-    assertEquals(Optional.of(value.get("json").asText()), decode(named, hex).json());
+    assertEquals(Optional.of(value.get("json").asString()), decode(named, hex).json());
     assertEquals(Optional.of("{\"method\":7,\"15\":1}"), decode(named, "1807 7801").json());
     assertRefused("as shop.Payment, it is not a whole Protobuf message", decode(named, "0a7f41"));
     String complaint =

@@ -2,11 +2,8 @@ package org.logdiff.cli.output.decode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +16,8 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The records that Confluent's serializers wrote in {@code make.js}, and logs that hold them. */
 final class Serialized {
@@ -32,11 +31,7 @@ final class Serialized {
   private Serialized() {}
 
   private static JsonNode read() {
-    try {
-      return MAPPER.readTree(FOLDER.resolve("records.json").toFile());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return MAPPER.readTree(FOLDER.resolve("records.json"));
   }
 
   /** The values of {@code _schemas}. */
@@ -50,11 +45,11 @@ final class Serialized {
   }
 
   static List<JsonNode> records(String topic) {
-    return records().stream().filter(each -> each.get("topic").asText().equals(topic)).toList();
+    return records().stream().filter(each -> each.get("topic").asString().equals(topic)).toList();
   }
 
   static byte[] bytes(JsonNode part) {
-    return HexFormat.of().parseHex(part.get("hex").asText());
+    return HexFormat.of().parseHex(part.get("hex").asString());
   }
 
   static SimpleRecord record(JsonNode record) {
@@ -65,7 +60,7 @@ final class Serialized {
         record.get("headers").properties().stream()
             .map(header ->
                 new RecordHeader(
-                    header.getKey(), HexFormat.of().parseHex(header.getValue().asText())))
+                    header.getKey(), HexFormat.of().parseHex(header.getValue().asString())))
             .toArray(Header[]::new));
   }
 

@@ -2,7 +2,6 @@ package org.logdiff.cli.output.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.Collections;
@@ -12,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 class RepeatedValueTest {
   record Repeated(@JsonSerialize(using = RepeatedValue.class) Object part) {}

@@ -1,13 +1,5 @@
 package org.logdiff.analysis.diagnosis.check.start;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +7,16 @@ import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
 import org.logdiff.format.KafkaUuid;
 import org.logdiff.format.disk.EvidenceView;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.NumericNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Parses {@code quorum-state} exactly as a node does, as one line of JSON. Source: {@code
@@ -47,13 +49,18 @@ final class QuorumStateFile {
     List<String> lines = BrokerTexts.lines(view, file, Hazard.Cause.QUORUM_STATE);
     require(!lines.isEmpty(), "it is empty");
     JsonNode state;
-    try (JsonParser parser = new JsonFactory().createParser(lines.get(0))) {
+    try (JsonParser parser =
+        new JsonFactory().createParser(ObjectReadContext.empty(), lines.get(0))) {
       state = tree(parser, parser.nextToken());
     } catch (JacksonException e) {
       throw new LoadFailure(Hazard.Cause.QUORUM_STATE, file, "its first line is not JSON");
     }
     require(state.has("data_version"), "it has no data_version");
-    short version = state.get("data_version").shortValue();
+    // Kafka reads it as a short, and takes anything but a number for 0.
+    short version =
+        state.get("data_version") instanceof NumericNode number
+            ? number.numberValue().shortValue()
+            : 0;
     require(version == 0 || version == 1, "its data_version is " + version);
     for (String name : List.of("leaderId", "leaderEpoch", "votedId")) {
       number(state, name);
@@ -61,12 +68,12 @@ final class QuorumStateFile {
     int epoch = (int) number(state, "leaderEpoch");
     if (version == 1) {
       require(
-          KafkaUuid.parse(state.path("votedDirectoryId").asText()).isPresent(),
+          KafkaUuid.parse(state.path("votedDirectoryId").asString("")).isPresent(),
           "it has no valid votedDirectoryId");
       return new State(epoch, List.of());
     }
     number(state, "appliedOffset");
-    require(state.path("clusterId").isTextual(), "it has no clusterId");
+    require(state.path("clusterId").isString(), "it has no clusterId");
     require(state.path("currentVoters").isArray(), "it has no currentVoters");
     List<Integer> voters = new ArrayList<>();
     for (JsonNode voter : state.get("currentVoters")) {
@@ -76,11 +83,11 @@ final class QuorumStateFile {
   }
 
   /** As {@code ObjectMapper.readTree}, whose setup is too slow for a comparison of small logs. */
-  private static JsonNode tree(JsonParser parser, JsonToken first) throws IOException {
+  private static JsonNode tree(JsonParser parser, JsonToken first) {
     JsonNodeFactory nodes = JsonNodeFactory.instance;
     if (first == JsonToken.START_OBJECT) {
       ObjectNode object = nodes.objectNode();
-      for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+      for (String name = parser.nextName(); name != null; name = parser.nextName()) {
         object.set(name, tree(parser, parser.nextToken()));
       }
       return object;
@@ -95,13 +102,15 @@ final class QuorumStateFile {
     if (first == JsonToken.VALUE_NUMBER_INT) {
       return nodes.numberNode(parser.getBigIntegerValue());
     }
-    return first == JsonToken.VALUE_STRING ? nodes.textNode(parser.getText()) : nodes.nullNode();
+    return first == JsonToken.VALUE_STRING
+        ? nodes.stringNode(parser.getString())
+        : nodes.nullNode();
   }
 
   private long number(JsonNode object, String name) throws LoadFailure {
     JsonNode field = object.path(name);
     require(field.isIntegralNumber(), "it has no number for " + name);
-    return field.asLong();
+    return field.numberValue().longValue();
   }
 
   private void require(boolean holds, String seen) throws LoadFailure {

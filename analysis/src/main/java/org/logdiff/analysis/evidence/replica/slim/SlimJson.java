@@ -1,27 +1,27 @@
 package org.logdiff.analysis.evidence.replica.slim;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.logdiff.format.privacy.Shown;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.StringNode;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 /**
  * Writes and reads the JSON of a slim copy: its {@link SlimManifest} and the {@link Stored}
@@ -29,9 +29,9 @@ import org.logdiff.format.privacy.Shown;
  */
 public final class SlimJson {
   private static final ObjectMapper MAPPER =
-      JsonMapper.builder()
+      JsonMapper.builderWithJackson2Defaults()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+          .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(Visibility.NONE))
           .addModule(
               new SimpleModule()
                   .addSerializer(String.class, new TextWriter())
@@ -53,10 +53,9 @@ public final class SlimJson {
 
   private record Wording(UnaryOperator<String> words) {}
 
-  private static final class TextWriter extends JsonSerializer<String> {
+  private static final class TextWriter extends ValueSerializer<String> {
     @Override
-    public void serialize(String text, JsonGenerator out, SerializerProvider provider)
-        throws IOException {
+    public void serialize(String text, JsonGenerator out, SerializationContext provider) {
       out.writeString(
           provider.getAttribute(Wording.class) instanceof Wording own
               ? own.words.apply(text)
@@ -77,7 +76,7 @@ public final class SlimJson {
     }
     node.properties()
         .forEach(each -> each.setValue(rewritten(each.getKey(), each.getValue(), change)));
-    return node.isTextual() ? TextNode.valueOf(change.apply(field, node.textValue())) : node;
+    return node.isString() ? StringNode.valueOf(change.apply(field, node.stringValue(null))) : node;
   }
 
   /** Paths below one directory are read as paths below another. */
@@ -99,7 +98,7 @@ public final class SlimJson {
       if (read != null) {
         return mapping.apply(read);
       }
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       why = Shown.foreign(e.getOriginalMessage());
     } catch (NullPointerException e) {
       why = "a field is missing";
@@ -113,10 +112,10 @@ public final class SlimJson {
             + "); read it with the logdiff that has collected it");
   }
 
-  private static final class PathReader extends JsonDeserializer<Path> {
+  private static final class PathReader extends ValueDeserializer<Path> {
     @Override
-    public Path deserialize(JsonParser in, DeserializationContext context) throws IOException {
-      Path path = Path.of(in.getText());
+    public Path deserialize(JsonParser in, DeserializationContext context) {
+      Path path = Path.of(in.getString());
       return context.getAttribute(Move.class) instanceof Move move ? move.of(path) : path;
     }
   }
