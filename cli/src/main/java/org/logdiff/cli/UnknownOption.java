@@ -56,9 +56,6 @@ final class UnknownOption {
       UnmatchedArgumentException problem, List<String> arguments, Console console) {
     String typed = problem.getUnmatched().get(0);
     String name = typed.split("=", 2)[0];
-    if (name.equals("--script-step")) {
-      return "this script was made by an earlier release of logdiff. Compare again to make a new script, and run that with the same STATE_DIR. It takes over the unfinished work";
-    }
     int next = arguments.indexOf(typed) + 1;
     String value =
         typed.contains("=")

@@ -63,7 +63,7 @@ class MarkerLackedByAllTest {
   private static List<String> actions(Run run) {
     return run.json().at("/plan/steps").findValues("actions").stream()
         .flatMap(actions -> actions.valueStream())
-        .map(action -> action.get("type").asText())
+        .map(action -> action.get("type").asString())
         .toList();
   }
 
@@ -176,14 +176,5 @@ class MarkerLackedByAllTest {
     List<String> actions = actions(expect(1, cluster.compare()));
     assertTrue(actions.contains("commit-later-transaction"), actions.toString());
     assertFalse(actions.contains("commit-transaction"), actions.toString());
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"commit", "produce"})
-  void theOptionsOfEarlierPlansNameTheNewCommands(String command) {
-    TestConsole test = TestConsole.pipe();
-    assertEquals(2, Program.run(test.console, "explain", "--" + command + "-program"));
-    assertEquals("", test.out());
-    assertTrue(test.err().contains("logdiff-repair " + command), test.err());
   }
 }

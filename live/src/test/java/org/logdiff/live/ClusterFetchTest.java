@@ -440,7 +440,8 @@ class ClusterFetchTest {
             .importPackages("org.logdiff.live");
     noClasses()
         .that()
-        .haveNameNotMatching(".*\\.(KafkaWire|KafkaBulkWire|LoginProblems|Certificates)(\\$.*)?")
+        .haveNameNotMatching(
+            ".*\\.(KafkaWire|KafkaBulkWire|KafkaConnection|LoginProblems|Certificates)(\\$.*)?")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.kafka..")

@@ -46,6 +46,7 @@ class OneGateTest {
     "KeyWrites.writeRows, Deletion.write KeyWrites.send",
     "KeyWrites.send, KeyWrites.write KeyWrites.writeBeforeDropping",
     "Deletion.passGate, Deletion.write",
+    "KafkaConnection.exchange, CommitMarker.send KafkaWire.exchange",
     "GateResult.handOn, KeyGate.pass"
   })
   void onlyTheseMethodsDropOrWrite(String called, String callers) {

@@ -201,16 +201,6 @@ class PlanFileTest {
   }
 
   @Test
-  void whatIsGoneSaysWhatToTypeInstead() {
-    host.environment.put("LOGDIFF", "none");
-    host.run("plan", "", "--execute", Host.SERVER).ends(2, "Run this without that variable");
-
-    TestConsole test = TestConsole.pipe();
-    assertEquals(2, Program.run(test.console, "--script-step", "decide", "--saved=saved.jsonl"));
-    assertTrue(test.err().contains("Compare again to make a new script"), test.err());
-  }
-
-  @Test
   void anotherClusterAndAMissingFileOfPropertiesAreNamed() {
     host.run("plan", "", "--execute", Host.SERVER).ends(1, "is of cluster " + ModelCluster.ID);
     host.run("remedy", "", Host.SERVER).ends(1, "is of cluster " + ModelCluster.ID);

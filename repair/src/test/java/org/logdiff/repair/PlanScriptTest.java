@@ -697,6 +697,6 @@ class PlanScriptTest {
     Files.writeString(tools.file("state/order"), "foo 0\n");
     execute().ends(1, "state/order is damaged");
     assertEquals(List.of(), cluster.changes);
-    assertFalse(Files.exists(tools.file("state/lock")));
+    execute().ends(1, "state/order is damaged"); // so the first run has released its lock
   }
 }

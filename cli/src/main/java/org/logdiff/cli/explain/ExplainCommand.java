@@ -47,13 +47,6 @@ public final class ExplainCommand implements Callable<Integer> {
       description = "List all findings, one per line. The default without arguments.")
   private boolean list;
 
-  // Plans that earlier releases have printed still name these two options.
-  @Option(names = "--commit-program", hidden = true, description = "Now logdiff-repair commit.")
-  private boolean commitProgram;
-
-  @Option(names = "--produce-program", hidden = true, description = "Now logdiff-repair produce.")
-  private boolean produceProgram;
-
   @Mixin private FormOptions form;
 
   @Option(
@@ -72,12 +65,6 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (commitProgram) {
-      return replaced("--commit-program", "CommitTransaction", "commit");
-    }
-    if (produceProgram) {
-      return replaced("--produce-program", "ProduceRecords", "produce");
-    }
     if (list && !ids.isEmpty()) {
       throw problem("--list takes no arguments");
     }
@@ -102,13 +89,6 @@ public final class ExplainCommand implements Callable<Integer> {
                 JsonDocument.write(FindingPagesJson.of(shown, tool()), console.brokerNames(), json),
             text -> show(shown, text));
     return (written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE).code();
-  }
-
-  private int replaced(String option, String program, String command) {
-    console.complain(
-        "%s no longer exists. In place of kafka-run-class.sh %s.java, type this with the same arguments: logdiff-repair %s"
-            .formatted(option, program, command));
-    return ExitStatus.NOT_DONE.code();
   }
 
   private void show(List<FindingPage> pages, Appendable out) throws IOException {

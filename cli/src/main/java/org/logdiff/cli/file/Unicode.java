@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Writer;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.IOUtils;
@@ -45,6 +47,12 @@ public final class Unicode {
   /** The whole text, as {@link #reader} gives it. */
   public static String text(byte[] bytes) throws IOException {
     return IOUtils.toString(reader(new ByteArrayInputStream(bytes)));
+  }
+
+  /** Text that must be in UTF-8, without its byte order mark. */
+  public static String strictUtf8(byte[] bytes) throws CharacterCodingException {
+    String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    return text.indexOf(ByteOrderMark.UTF_BOM) == 0 ? text.substring(1) : text;
   }
 
   /** The number of the first line with a {@link #REPLACEMENT}; empty if no byte is stray. */

@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.luben.zstd.ZstdInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,6 +39,9 @@ import org.logdiff.live.state.StoredVerdict;
 import org.logdiff.samples.Effort;
 import org.logdiff.samples.Sample;
 import org.logdiff.samples.Samples;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a release has offered and written goes on working. {@code tools/record-release} records it.
@@ -171,7 +171,7 @@ class ReleasedTest {
     List<String> command = new ArrayList<>();
     String option = "";
     for (JsonNode argument : released.get(0).at("/tool/commandLine")) {
-      String word = argument.asText();
+      String word = argument.asString();
       command.add(
           switch (option) {
             case "--out" -> folder.resolve(word).toString();
@@ -203,7 +203,7 @@ class ReleasedTest {
   private static void assertKept(String at, JsonNode released, JsonNode written, JsonNode schema) {
     JsonNode today =
         written.has("$ref") && !released.has("$ref")
-            ? schema.at(written.get("$ref").asText().substring(1))
+            ? schema.at(written.get("$ref").asString().substring(1))
             : written;
     assertEquals(released.path("required"), today.path("required"), at);
     if (released.isValueNode() && NOW_NULLABLE.matcher(at).matches() && today.isArray()) {
@@ -307,7 +307,7 @@ class ReleasedTest {
   @MethodSource("releases")
   void optionsStay(Path release) throws IOException {
     for (String line : Files.readAllLines(release.resolve("options.txt"))) {
-      // These two have become commands of logdiff-repair, and only say so.
+      // These two have become commands of logdiff-repair; see the changelog.
       String[] parts = line.replaceAll(" --(commit|produce)-program", "").split(": ");
       List<String> words =
           List.of(
@@ -398,7 +398,9 @@ class ReleasedTest {
             .map(line ->
                 "%s %s=%s"
                     .formatted(
-                        line.get("offset"), line.get("key").asText(), line.get("value").asText()))
+                        line.get("offset"),
+                        line.get("key").asString(),
+                        line.get("value").asString()))
             .toList());
   }
 
@@ -409,7 +411,7 @@ class ReleasedTest {
         MAPPER
             .readTree(succeeding(folder.toString(), "-p", "foo-0", "--json", "-"))
             .at("/partitions/0");
-    assertEquals("consistent", partition.path("verdict").asText());
+    assertEquals("consistent", partition.path("verdict").asString());
     assertEquals(2, partition.path("replicas").size());
     // Only the manifests have the topic's settings and the high watermarks.
     assertTrue(partition.toString().contains("compact"), partition::toString);
@@ -473,12 +475,12 @@ class ReleasedTest {
   @MethodSource("stateFiles")
   void stateFilesOpenWithAllTheirVerdicts(Path released) throws IOException {
     JsonNode document = MAPPER.readTree(released.toFile());
-    ClusterState state = new StateFile(released).read(document.path("clusterId").asText());
+    ClusterState state = new StateFile(released).read(document.path("clusterId").asString());
     assertFalse(document.path("partitions").isEmpty());
     for (JsonNode each : document.path("partitions")) {
-      TopicPartition name = new TopicPartition(each.get(0).asText(), each.get(1).asInt());
+      TopicPartition name = new TopicPartition(each.get(0).asString(), each.get(1).asInt());
       StoredVerdict verdict = state.of(name).orElseThrow().verdict();
-      assertEquals(each.at("/5/3").asText(), Names.of(verdict.verdict()));
+      assertEquals(each.at("/5/3").asString(), Names.of(verdict.verdict()));
       assertEquals(each.at("/5/4").size(), verdict.findings().size());
     }
   }
@@ -490,7 +492,7 @@ class ReleasedTest {
       throws IOException {
     ObjectNode then = (ObjectNode) MAPPER.readTree(released.toFile());
     Path copy = Files.copy(released, folder.resolve("copy.state"));
-    new StateFile(copy).update(then.path("clusterId").asText(), state -> {});
+    new StateFile(copy).update(then.path("clusterId").asString(), state -> {});
     JsonNode now = MAPPER.readTree(copy.toFile());
     then.remove("crc32c");
     then.properties()

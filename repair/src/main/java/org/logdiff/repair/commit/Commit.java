@@ -2,8 +2,6 @@ package org.logdiff.repair.commit;
 
 import java.io.IOException;
 import java.util.List;
-import org.apache.kafka.clients.admin.AbortTransactionSpec;
-import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.logdiff.cli.console.Console;
@@ -56,19 +54,12 @@ public final class Commit extends DirectCommand {
     Clients clients = new Clients(settings());
     try (Cluster cluster = new KafkaCluster(clients, variables.readTimeout())) {
       openLog(cluster);
-      ProducerState producer = new HangingTransaction(clients.admin(), partition).find(startOffset);
-      CommitMarker marker =
-          new CommitMarker(
-              new AbortTransactionSpec(
-                  partition,
-                  producer.producerId(),
-                  (short) producer.producerEpoch(),
-                  Math.max(0, producer.coordinatorEpoch().orElse(0))));
+      CommitMarker marker = new HangingTransaction(clients.admin(), partition).find(startOffset);
       logChange(
           "%s: writes a COMMIT marker for the records of producer %s from offset %s on"
-              .formatted(partition, producer.producerId(), startOffset));
+              .formatted(partition, marker.producer().producerId(), startOffset));
       try {
-        KafkaCluster.await(marker.send(clients.admin()));
+        marker.send(clients);
       } catch (AuthorizationException e) {
         throw new Stop("the request was denied. It needs the ACLs of kafka-transactions.sh abort.");
       }

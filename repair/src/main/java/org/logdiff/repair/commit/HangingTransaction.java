@@ -31,6 +31,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.logdiff.repair.run.Stop;
+import org.logdiff.repair.writer.CommitMarker;
 
 /** Checks that a transaction is open on all replicas, and that no coordinator will end it. */
 record HangingTransaction(Admin admin, TopicPartition partition) {
@@ -42,17 +43,17 @@ record HangingTransaction(Admin admin, TopicPartition partition) {
           TransactionState.COMPLETE_ABORT);
 
   /**
-   * @return the transaction's producer, as the leader has it
+   * @return the marker that commits the transaction
    * @throws Stop if a check fails
    */
-  ProducerState find(long startOffset) {
-    ProducerState producer = openOnAllReplicas(startOffset);
-    requireNoRunningTransaction(producer.producerId());
-    return producer;
+  CommitMarker find(long startOffset) {
+    CommitMarker marker = openOnAllReplicas(startOffset);
+    requireNoRunningTransaction(marker.producer().producerId());
+    return marker;
   }
 
   /** A replica that has the lost marker can repair the others, and may know of an ABORT. */
-  private ProducerState openOnAllReplicas(long startOffset) {
+  private CommitMarker openOnAllReplicas(long startOffset) {
     TopicPartitionInfo described = describe();
     require(
         described.isr().containsAll(described.replicas()),
@@ -76,7 +77,7 @@ record HangingTransaction(Admin admin, TopicPartition partition) {
       }
     }
     require(found != null, partition + " has no leader");
-    return found;
+    return new CommitMarker(partition, described.leader(), found);
   }
 
   private TopicPartitionInfo describe() {

@@ -3,15 +3,8 @@ package org.logdiff.repair.produce;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,20 +15,31 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.logdiff.cli.file.Unicode;
 import org.logdiff.cli.row.Escaped;
 import org.logdiff.cli.row.Message;
 import org.logdiff.repair.run.Stop;
 import org.logdiff.repair.writer.NewerRecords;
 import org.logdiff.repair.writer.TopicRules;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A file of {@code logdiff export} in JSON, which people may have edited or joined. */
 record ExportFile(Path path) {
   private static final ObjectMapper JSON =
-      new ObjectMapper(
-          JsonFactory.builder()
-              .streamReadConstraints(
-                  StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
-              .build());
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+                  .build())
+          .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
 
   interface Listener {
     void accept(Exported record) throws IOException;
@@ -65,54 +69,52 @@ record ExportFile(Path path) {
     require(
         bytes.indexOf(0) < 0, place + " has zero bytes, as UTF-16 does. Save the file as UTF-8");
     try {
-      String line =
-          UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes.getBytes(ISO_8859_1))).toString();
-      return line.startsWith("\uFEFF") ? line.substring(1) : line;
+      return Unicode.strictUtf8(bytes.getBytes(ISO_8859_1));
     } catch (CharacterCodingException e) {
       throw new Stop(place + " is not UTF-8. Save the file as UTF-8.");
     }
   }
 
-  private static JsonNode tree(String line, String place) throws IOException {
+  private static JsonNode tree(String line, String place) {
     require(
         !line.stripLeading().startsWith("["),
         place
             + " begins a JSON array. Each record needs a line of its own, as jq -c '.[]' writes them");
     String problem =
         " is not a whole JSON object. Each record must be on one line, as jq -c writes it";
-    try (JsonParser parser = JSON.getFactory().createParser(line)) {
+    try (JsonParser parser = JSON.createParser(line)) {
       JsonNode json = JSON.readTree(parser);
       require(json.isObject(), place + problem);
       problem =
           " goes on after its first record. If files were joined, put a line break between their records";
       require(parser.nextToken() == null, place + problem);
       return json;
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new Stop(place + problem + ".");
     }
   }
 
   private static Exported parse(JsonNode json, long line, String place) {
-    String topic = field(json, "topic", JsonNode::isTextual, "a string", place).asText();
+    String topic = field(json, "topic", JsonNode::isString, "a string", place).asString("");
     require(
         !TopicRules.isInternal(topic), topic + " is an internal topic, which only Kafka may write");
     int partition =
         field(
                 json,
                 "partition",
-                each -> each.isInt() && each.asInt() >= 0,
+                each -> each.isInt() && each.asInt(0) >= 0,
                 "a partition's number",
                 place)
-            .asInt();
+            .asInt(0);
     return new Exported(
         line,
         new TopicPartition(topic, partition),
         number(json, "offset", place),
         json.hasNonNull("leaderEpoch")
-            ? field(json, "leaderEpoch", JsonNode::isInt, "a whole number", place).asInt()
+            ? field(json, "leaderEpoch", JsonNode::isInt, "a whole number", place).asInt(0)
             : NewerRecords.NO_EPOCH,
         json.hasNonNull("topicId")
-            ? field(json, "topicId", JsonNode::isTextual, "a string", place).asText()
+            ? field(json, "topicId", JsonNode::isString, "a string", place).asString("")
             : null,
         Exported.unmarked(message(json, place)));
   }
@@ -126,7 +128,7 @@ record ExportFile(Path path) {
       String inHeader = "a header in " + place;
       headers.add(
           new RecordHeader(
-              field(header, "key", JsonNode::isTextual, "a string in UTF-8", inHeader).asText(),
+              field(header, "key", JsonNode::isString, "a string in UTF-8", inHeader).asString(""),
               bytes(header, "value", inHeader)));
     }
     return new Message(key == null ? null : Escaped.of(key), value, headers, timestampMs);
@@ -144,7 +146,7 @@ record ExportFile(Path path) {
 
   private static long number(JsonNode json, String name, String place) {
     return field(json, name, each -> each.isInt() || each.isLong(), "a whole number", place)
-        .asLong();
+        .asLong(0);
   }
 
   private static byte[] bytes(JsonNode json, String name, String place) {
@@ -152,14 +154,14 @@ record ExportFile(Path path) {
         field(
             json,
             name,
-            each -> each.isNull() || each.isTextual() || each.path("base64").isTextual(),
+            each -> each.isNull() || each.isString() || each.path("base64").isString(),
             "a string, null or {\"base64\":\"...\"}",
             place);
     if (!field.isObject()) {
-      return field.isNull() ? null : field.asText().getBytes(UTF_8);
+      return field.isNull() ? null : field.asString("").getBytes(UTF_8);
     }
     try {
-      return Base64.getDecoder().decode(field.get("base64").asText());
+      return Base64.getDecoder().decode(field.get("base64").asString(""));
     } catch (IllegalArgumentException e) {
       throw new Stop("the field \"%s\" of %s is not valid base64.".formatted(name, place));
     }

@@ -88,16 +88,14 @@ public final class Run implements Closeable {
   public void openState() throws IOException {
     Path kept = variables.stateDirectory(cluster.id());
     if (acts()) {
-      StateLock taken = StateLock.ofThisProcess(kept, hostName());
       try {
         DurableFiles.createDirectories(kept);
-        taken.take();
+        lock = StateLock.take(kept);
       } catch (IOException e) {
         throw new Stop(
             "%s cannot be written (%s). Set STATE_DIR to a directory that can."
                 .formatted(kept, OutputFile.reason(e)));
       }
-      lock = taken;
     }
     State opened = acts() ? new State(kept) : State.copyOf(kept, work("state"));
     opened.takeOver(cluster.id(), kept);

@@ -41,10 +41,6 @@ public record Variables(Map<String, String> environment) {
    * @throws BadArguments if a variable cannot be used
    */
   public void check() {
-    if (get("LOGDIFF").equals(Optional.of("none"))) {
-      throw new BadArguments(
-          "LOGDIFF=none is no longer possible, because each repair is backed up and verified. Run this without that variable. To do the steps yourself, print them with logdiff --plan.");
-    }
     batchPartitions();
     longWait();
     readTimeout();

@@ -1,7 +1,5 @@
 package org.logdiff.repair.step;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.cli.file.Unicode;
 import org.logdiff.cli.row.Row;
 import org.logdiff.cli.row.RowReader;
 
@@ -27,12 +25,6 @@ final class Candidates {
       # To see a value: logdiff key KEY DIR... -t TOPIC --show-keys --show-values
       # DECISION TOPIC PARTITION OFFSET "KEY"
       """;
-
-  /**
-   * The list is ASCII. An editor may add a byte order mark or the zero bytes of UTF-16, and a mail
-   * may quote the lines.
-   */
-  private static final Pattern OF_ENCODING = Pattern.compile("[\\x00\\xBB\\xBF\\xEF\\xFE\\xFF]");
 
   private Candidates() {}
 
@@ -63,9 +55,9 @@ final class Candidates {
       return Optional.of(writeList(list, rowsByLine.keySet()));
     }
     Set<String> confirmed = new TreeSet<>();
-    List<String> lines =
-        OF_ENCODING.matcher(Files.readString(list, ISO_8859_1)).replaceAll("").lines().toList();
+    List<String> lines = Unicode.text(Files.readAllBytes(list)).lines().toList();
     for (int i = 0; i < lines.size(); i++) {
+      // A mail may quote the lines.
       String line = lines.get(i).replaceFirst("^[ \t>]+", "").strip();
       if (rowsByLine.containsKey(line)) {
         confirmed.add(rowsByLine.get(line));

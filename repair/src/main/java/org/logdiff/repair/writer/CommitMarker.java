@@ -1,54 +1,54 @@
 package org.logdiff.repair.writer;
 
-import java.lang.reflect.Method;
-import java.util.Set;
-import org.apache.kafka.clients.admin.AbortTransactionSpec;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.KafkaAdminClient;
-import org.apache.kafka.clients.admin.internals.AbortTransactionHandler;
-import org.apache.kafka.clients.admin.internals.AdminApiFuture;
-import org.apache.kafka.clients.admin.internals.AdminApiHandler;
-import org.apache.kafka.common.KafkaFuture;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.ProducerState;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarkerTopic;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
-import org.apache.kafka.common.utils.internals.LogContext;
+import org.apache.kafka.common.requests.WriteTxnMarkersResponse;
+import org.logdiff.live.KafkaConnection;
+import org.logdiff.repair.cluster.Clients;
 
-/** Kafka's Admin client can only abort, so this changes the result in the request of an abort. */
-public final class CommitMarker extends AbortTransactionHandler {
-  private final TopicPartition partition;
-
-  public CommitMarker(AbortTransactionSpec marker) {
-    super(marker, new LogContext());
-    partition = marker.topicPartition();
+/**
+ * Kafka's Admin client can only abort. This sends the request of its {@code
+ * AbortTransactionHandler} with the other result.
+ *
+ * @param producer as the leader has it
+ */
+public record CommitMarker(TopicPartition partition, Node leader, ProducerState producer) {
+  /** A failed request is not repeated, because the checks before it may no longer hold. */
+  public void send(Clients clients) throws IOException {
+    try (KafkaConnection connection =
+        clients.create(settings -> new KafkaConnection(new AdminClientConfig(settings), leader))) {
+      WriteTxnMarkersResponse response = (WriteTxnMarkersResponse) connection.exchange(request());
+      response
+          .errorsByProducerId()
+          .getOrDefault(producer.producerId(), Map.of())
+          .getOrDefault(partition, Errors.UNKNOWN_SERVER_ERROR)
+          .maybeThrow();
+    }
   }
 
-  @Override
-  public WriteTxnMarkersRequest.Builder buildBatchedRequest(
-      int broker, Set<TopicPartition> partitions) {
-    WriteTxnMarkersRequest.Builder request = super.buildBatchedRequest(broker, partitions);
-    request.data.markers().getFirst().setTransactionResult(true);
-    return request;
-  }
-
-  public KafkaFuture<Void> send(Admin admin) {
-    // Were the method above not called, as with another kafka-clients, the request would abort.
-    WriteTxnMarkersRequest sample =
-        (WriteTxnMarkersRequest)
-            buildRequest(0, Set.of(partition)).iterator().next().request.build();
-    if (!sample.data().markers().getFirst().transactionResult()) {
-      throw new IllegalStateException("this kafka-clients builds another request");
-    }
-    AdminApiFuture.SimpleAdminApiFuture<TopicPartition, Void> written =
-        AdminApiFuture.forKeys(Set.of(partition));
-    try {
-      Method send =
-          KafkaAdminClient.class.getDeclaredMethod(
-              "invokeDriver", AdminApiHandler.class, AdminApiFuture.class, Integer.class);
-      send.setAccessible(true);
-      send.invoke(admin, this, written, null);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("this kafka-clients sends its requests in another way", e);
-    }
-    return written.get(partition);
+  private WriteTxnMarkersRequest.Builder request() {
+    WritableTxnMarker marker =
+        new WritableTxnMarker()
+            .setProducerId(producer.producerId())
+            .setProducerEpoch((short) producer.producerEpoch())
+            .setCoordinatorEpoch(Math.max(0, producer.coordinatorEpoch().orElse(0)))
+            .setTransactionResult(true)
+            .setTopics(
+                List.of(
+                    new WritableTxnMarkerTopic()
+                        .setName(partition.topic())
+                        .setPartitionIndexes(List.of(partition.partition()))));
+    return new WriteTxnMarkersRequest.Builder(
+        new WriteTxnMarkersRequestData().setMarkers(List.of(marker)));
   }
 }

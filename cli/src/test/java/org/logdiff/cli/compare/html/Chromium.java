@@ -1,8 +1,5 @@
 package org.logdiff.cli.compare.html;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,6 +21,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A browser without a window that shows pages, spoken to by the DevTools protocol. Its own scripts
@@ -80,11 +80,13 @@ final class Chromium implements AutoCloseable {
             .buildAsync(URI.create(address()), new Listener())
             .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     String target =
-        call("Target.createTarget", Map.of("url", "about:blank"), null).get("targetId").textValue();
+        call("Target.createTarget", Map.of("url", "about:blank"), null)
+            .get("targetId")
+            .stringValue(null);
     session =
         call("Target.attachToTarget", Map.of("targetId", target, "flatten", true), null)
             .get("sessionId")
-            .textValue();
+            .stringValue(null);
     call("Page.enable", Map.of());
   }
 
@@ -107,7 +109,7 @@ final class Chromium implements AutoCloseable {
         Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", width < 600));
     call("Page.navigate", Map.of("url", page.toUri().toString()));
     while (!evaluate("document.readyState + location.protocol")
-        .textValue()
+        .stringValue(null)
         .equals("completefile:")) {
       TimeUnit.MILLISECONDS.sleep(20);
     }
@@ -129,7 +131,7 @@ final class Chromium implements AutoCloseable {
         .decode(
             call("Page.printToPDF", Map.of("printBackground", false, "preferCSSPageSize", true))
                 .get("data")
-                .textValue());
+                .stringValue(null));
   }
 
   /** The whole page. */
@@ -138,7 +140,7 @@ final class Chromium implements AutoCloseable {
         .decode(
             call("Page.captureScreenshot", Map.of("captureBeyondViewport", true))
                 .get("data")
-                .textValue());
+                .stringValue(null));
   }
 
   private JsonNode call(String method, Map<String, ?> parameters) throws Exception {
@@ -193,11 +195,7 @@ final class Chromium implements AutoCloseable {
     public CompletionStage<?> onText(WebSocket of, CharSequence data, boolean isLast) {
       message.append(data);
       if (isLast) {
-        try {
-          answers.add(JSON.readTree(message.toString()));
-        } catch (IOException e) {
-          throw new IllegalStateException(e);
-        }
+        answers.add(JSON.readTree(message.toString()));
         message.setLength(0);
       }
       of.request(1);
