@@ -62,7 +62,7 @@ class CauseExamplesTest {
     assertEquals(example[example.length - 1].strip(), outcome(new WrittenCase(example[0])));
   }
 
-  private static String source(String name) {
+  static String source(String name) {
     return assertDoesNotThrow(() -> Files.readString(CAUSES.resolve(name + ".java")));
   }
 

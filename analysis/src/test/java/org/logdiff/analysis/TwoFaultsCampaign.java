@@ -156,7 +156,7 @@ final class TwoFaultsCampaign {
     long count = Long.parseLong(args[args.length - 1]);
     List<String> violations =
         args[0].equals("without-lost-range")
-            ? WithoutLostRange.violationsOf(first, count, true)
+            ? WithFewerCauses.violationsOf(first, count, true)
             : violationsOf(first, count, true);
     System.exit(violations.isEmpty() ? 0 : 1);
   }

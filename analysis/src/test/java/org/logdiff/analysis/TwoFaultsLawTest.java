@@ -27,6 +27,6 @@ class TwoFaultsLawTest {
 
   @Test
   void thatDoesNotDependOnTheListOfCauses() {
-    assertEquals(List.of(), WithoutLostRange.violationsOf(0, SEEDS, false));
+    assertEquals(List.of(), WithFewerCauses.violationsOf(0, SEEDS, false));
   }
 }

@@ -20,13 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.ApiVersions;
-import org.apache.kafka.clients.BootstrapConfiguration;
 import org.apache.kafka.clients.ClientUtils;
-import org.apache.kafka.clients.ManualMetadataUpdater;
-import org.apache.kafka.clients.MetadataRecoveryStrategy;
-import org.apache.kafka.clients.NetworkClient;
-import org.apache.kafka.clients.NetworkClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
@@ -50,10 +44,7 @@ import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ChannelBuilder;
-import org.apache.kafka.common.network.Selectable;
-import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -80,15 +71,12 @@ import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.format.TopicPartition;
 
 /**
- * With {@link KafkaBulkWire}, the only class that uses kafka-clients, whose network layer is
- * internal and changes between releases. It sends the requests of {@link AllowedRequest}, and no
- * replica id but the two of clients: a broker counts 0 and above as a follower's progress ({@code
- * Partition.fetchRecords}).
+ * With {@link KafkaBulkWire} and {@link KafkaConnection}, the only class that uses kafka-clients,
+ * whose network layer is internal and changes between releases. It sends the requests of {@link
+ * AllowedRequest}, and no replica id but the two of clients: a broker counts 0 and above as a
+ * follower's progress ({@code Partition.fetchRecords}).
  */
 final class KafkaWire implements Brokers {
-  /** A TLS alert, read as the length of a response, is more than this. */
-  private static final int LARGEST_RESPONSE_BYTES = 256 << 20;
-
   /** From this version on followers serve consumers (KIP-392); before it leaders never redirect. */
   private static final int FETCH_FROM_FOLLOWER = 11;
 
@@ -128,7 +116,7 @@ final class KafkaWire implements Brokers {
   /** One address, with its idle connections. */
   private static final class Peer {
     final Node node;
-    final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
+    final Queue<KafkaConnection> idle = new ConcurrentLinkedQueue<>();
     volatile long throttledUntilMs;
     volatile long downUntilMs;
     volatile Refusal whyDown;
@@ -139,13 +127,6 @@ final class KafkaWire implements Brokers {
 
     String address() {
       return Utils.formatAddress(node.host(), node.port());
-    }
-  }
-
-  private record Connection(NetworkClient client, Metrics metrics) {
-    void close() {
-      client.close();
-      metrics.close();
     }
   }
 
@@ -240,43 +221,6 @@ final class KafkaWire implements Brokers {
         .map(line -> line.replaceAll("^Caused by: |([a-z]\\w*\\.)+\\w+Exception: ", ""))
         .distinct()
         .collect(Collectors.joining(": "));
-  }
-
-  private Connection connect() {
-    Metrics metrics = new Metrics();
-    LogContext log = new LogContext();
-    Selector selector =
-        new Selector(
-            LARGEST_RESPONSE_BYTES,
-            Selector.NO_IDLE_TIMEOUT_MS,
-            metrics,
-            Time.SYSTEM,
-            "logdiff",
-            Map.of(),
-            false,
-            ClientUtils.createChannelBuilder(config, Time.SYSTEM, log),
-            log);
-    return new Connection(
-        new NetworkClient(
-            selector,
-            new ManualMetadataUpdater(),
-            config.getString(AdminClientConfig.CLIENT_ID_CONFIG),
-            1,
-            config.getLong(AdminClientConfig.RECONNECT_BACKOFF_MS_CONFIG),
-            config.getLong(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG),
-            Selectable.USE_DEFAULT_BUFFER_SIZE,
-            Selectable.USE_DEFAULT_BUFFER_SIZE,
-            timeoutMs,
-            timeoutMs,
-            timeoutMs,
-            Time.SYSTEM,
-            true,
-            new ApiVersions(),
-            log,
-            MetadataRecoveryStrategy.NONE,
-            BootstrapConfiguration.DISABLED,
-            false),
-        metrics);
   }
 
   /** For {@link KafkaBulkWire}. */
@@ -374,7 +318,7 @@ final class KafkaWire implements Brokers {
 
   private AbstractResponse exchange(Peer peer, AbstractRequest.Builder<?> builder)
       throws IOException {
-    Connection used = peer.idle.poll();
+    KafkaConnection used = peer.idle.poll();
     if (used != null) {
       long startMs = System.currentTimeMillis();
       try {
@@ -386,26 +330,19 @@ final class KafkaWire implements Brokers {
         }
       }
     }
-    return exchange(peer, connect(), builder);
+    return exchange(peer, new KafkaConnection(config, peer.node), builder);
   }
 
   private AbstractResponse exchange(
-      Peer peer, Connection connection, AbstractRequest.Builder<?> builder) throws IOException {
-    NetworkClient client = connection.client();
+      Peer peer, KafkaConnection connection, AbstractRequest.Builder<?> builder)
+      throws IOException {
     boolean isUsable = false;
     try {
-      awaitReady(client, peer);
-      AbstractResponse response =
-          NetworkClientUtils.sendAndReceive(
-                  client,
-                  client.newClientRequest(
-                      peer.node.idString(), builder, System.currentTimeMillis(), true),
-                  Time.SYSTEM)
-              .responseBody();
+      AbstractResponse response = connection.exchange(builder);
       isUsable = true;
       return response;
     } catch (UnsupportedVersionException e) {
-      isUsable = client.isReady(peer.node, System.currentTimeMillis());
+      isUsable = connection.isReady();
       throw e;
     } finally {
       if (isUsable) {
@@ -413,16 +350,6 @@ final class KafkaWire implements Brokers {
       } else {
         connection.close();
       }
-    }
-  }
-
-  private void awaitReady(NetworkClient client, Peer peer) throws ConnectException {
-    try {
-      if (!NetworkClientUtils.awaitReady(client, peer.node, Time.SYSTEM, timeoutMs)) {
-        throw new IOException("not ready");
-      }
-    } catch (IOException e) {
-      throw (ConnectException) new ConnectException(e.getMessage()).initCause(e);
     }
   }
 
@@ -1005,7 +932,7 @@ final class KafkaWire implements Brokers {
 
   @Override
   public void close() {
-    peers.values().forEach(peer -> peer.idle.forEach(Connection::close));
+    peers.values().forEach(peer -> peer.idle.forEach(KafkaConnection::close));
     login.close();
   }
 }

@@ -285,21 +285,25 @@ public final class LogSteps {
       if (isDone()) {
         return;
       }
-      if (item instanceof Item.Batch batch) {
-        heading = Optional.of(batch);
-        if (batch.header().isEmpty() || batch.isOversized()) {
-          entry(new LogEntry(batch, heading));
+      switch (item) {
+        case Item.Batch batch -> {
+          heading = Optional.of(batch);
+          if (batch.header().isEmpty() || batch.isOversized()) {
+            entry(new LogEntry(batch, heading));
+          }
         }
-      } else if (item instanceof Item.LogRecord) {
-        entry(new LogEntry(item, heading));
-      } else if (item instanceof Item.BatchTrouble) {
-        damaged(item);
-        if (!isDone()) {
-          entry(new LogEntry(item, heading));
+        case Item.LogRecord _ -> entry(new LogEntry(item, heading));
+        case Item.BatchTrouble _ -> {
+          damaged(item);
+          if (!isDone()) {
+            entry(new LogEntry(item, heading));
+          }
         }
-      } else if (item instanceof Item.Damaged || item instanceof Item.UnrecognisedBatch) {
-        damageMet.add(item);
-        damaged(item);
+        case Item.Damaged _, Item.UnrecognisedBatch _ -> {
+          damageMet.add(item);
+          damaged(item);
+        }
+        default -> {}
       }
     }
 

@@ -1,7 +1,5 @@
 package org.logdiff.analysis.report;
 
-import org.logdiff.analysis.diagnosis.assess.KindMeaning;
-
 /** The kinds of findings. Their ids are public and never change; each has one severity. */
 public enum FindingKind {
   LOST_TOMBSTONE("lost-tombstone", Severity.ERROR),
@@ -109,10 +107,5 @@ public enum FindingKind {
 
   public Severity severity() {
     return severity;
-  }
-
-  /** Whether it says that a broker must not be started with its files as they are. */
-  public boolean isOfStart() {
-    return KindMeaning.of(this) == KindMeaning.UNSAFE_TO_START;
   }
 }

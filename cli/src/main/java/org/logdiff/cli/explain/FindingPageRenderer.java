@@ -63,16 +63,12 @@ public final class FindingPageRenderer {
   }
 
   private void block(Node block, int indent, Page page) throws IOException {
-    if (block instanceof Heading) {
-      page.heading(indent, Style.STRONG, text(block));
-    } else if (block instanceof IndentedCodeBlock code) {
-      code(code.getLiteral(), indent, page);
-    } else if (block instanceof FencedCodeBlock code) {
-      code(code.getLiteral(), indent, page);
-    } else if (block instanceof ListBlock list) {
-      list(list, indent, page);
-    } else {
-      page.paragraph(indent, text(block));
+    switch (block) {
+      case Heading _ -> page.heading(indent, Style.STRONG, text(block));
+      case IndentedCodeBlock code -> code(code.getLiteral(), indent, page);
+      case FencedCodeBlock code -> code(code.getLiteral(), indent, page);
+      case ListBlock list -> list(list, indent, page);
+      default -> page.paragraph(indent, text(block));
     }
   }
 

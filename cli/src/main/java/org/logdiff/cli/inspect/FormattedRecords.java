@@ -25,28 +25,27 @@ public final class FormattedRecords implements ItemRenderer {
 
   @Override
   public void render(Item item) throws IOException {
-    if (item instanceof Item.FileStart file) {
-      partition =
-          Optional.ofNullable(file.file().toAbsolutePath().normalize().getParent().getFileName())
-              .flatMap(name -> PartitionDirectoryName.parse(name.toString()))
-              .map(PartitionDirectoryName::partition);
-    } else if (item instanceof Item.LogRecord found && found.kind() != RecordKind.MARKER) {
-      format.append(
-          partition.map(TopicPartition::topic).orElse(""),
-          partition.map(TopicPartition::partition).orElse(-1),
-          found.record(),
-          line);
-      line.moveTo(console.lines().bytes());
-    } else if (item instanceof Item.Damaged damaged) {
-      unreadable(item, damaged.damage().position());
-    } else if (item instanceof Item.BatchTrouble trouble) {
-      unreadable(item, trouble.position());
-    } else if (item instanceof Item.UnrecognisedBatch unknown) {
-      unreadable(item, unknown.position());
-    } else if (item instanceof Item.Batch batch && batch.isOversized()) {
-      unreadable(item, batch.position());
-    } else if (item instanceof Item.Note note) {
-      console.complain(note.file() + ": " + note.text());
+    switch (item) {
+      case Item.FileStart file ->
+          partition =
+              Optional.ofNullable(
+                      file.file().toAbsolutePath().normalize().getParent().getFileName())
+                  .flatMap(name -> PartitionDirectoryName.parse(name.toString()))
+                  .map(PartitionDirectoryName::partition);
+      case Item.LogRecord found when found.kind() != RecordKind.MARKER -> {
+        format.append(
+            partition.map(TopicPartition::topic).orElse(""),
+            partition.map(TopicPartition::partition).orElse(-1),
+            found.record(),
+            line);
+        line.moveTo(console.lines().bytes());
+      }
+      case Item.Damaged damaged -> unreadable(item, damaged.damage().position());
+      case Item.BatchTrouble trouble -> unreadable(item, trouble.position());
+      case Item.UnrecognisedBatch unknown -> unreadable(item, unknown.position());
+      case Item.Batch batch when batch.isOversized() -> unreadable(item, batch.position());
+      case Item.Note note -> console.complain(note.file() + ": " + note.text());
+      default -> {}
     }
   }
 

@@ -118,45 +118,33 @@ public final class InspectionText implements ItemRenderer {
   }
 
   private void content(Item item) throws IOException {
-    if (table != null && item instanceof Item.LogRecord found) {
-      table.record(found);
-    } else if (table != null && item instanceof Item.Batch found) {
-      table.batch(found);
-    } else if (table != null
-        && item instanceof Item.Listed found
-        && found.kind() != FileKind.UNRECOGNISED) {
-      unnamedFiles++;
-    } else if (item instanceof Item.LogRecord found) {
-      logLines.record(found);
-    } else if (item instanceof Item.Batch found) {
-      logLines.batch(found);
-    } else if (item instanceof Item.BatchTrouble found) {
-      page.item(ENTRY_INDENT, "! ", "the rest of the batch cannot be read: " + found.trouble());
-    } else if (item instanceof Item.Damaged found) {
-      damaged(found.damage());
-      hex.render(found.layout(), style.showsKeys(), style.showsValues());
-    } else if (item instanceof Item.Note found) {
-      page.item(ENTRY_INDENT, "", "(" + found.text() + ")");
-    } else if (!isPlace(item)) {
-      entry(item);
+    switch (item) {
+      case Item.LogRecord found when table != null -> table.record(found);
+      case Item.Batch found when table != null -> table.batch(found);
+      case Item.Listed found when table != null && found.kind() != FileKind.UNRECOGNISED ->
+          unnamedFiles++;
+      case Item.LogRecord found -> logLines.record(found);
+      case Item.Batch found -> logLines.batch(found);
+      case Item.BatchTrouble found ->
+          page.item(ENTRY_INDENT, "! ", "the rest of the batch cannot be read: " + found.trouble());
+      case Item.Damaged found -> {
+        damaged(found.damage());
+        hex.render(found.layout(), style.showsKeys(), style.showsValues());
+      }
+      case Item.Note found -> page.item(ENTRY_INDENT, "", "(" + found.text() + ")");
+      case Item.FileStart found -> start(found);
+      case Item.Listed found -> {
+        endFile();
+        listed(name(found.file()), size(found.kind().words(), found.sizeBytes()));
+      }
+      case Item.ListedPartition found -> {
+        endFile();
+        listed(
+            found.partition(),
+            Figures.count(found.segments(), "segment") + ", " + found.sizeBytes() + " bytes");
+      }
+      default -> entry(item);
     }
-  }
-
-  private boolean isPlace(Item item) throws IOException {
-    if (item instanceof Item.FileStart found) {
-      start(found);
-    } else if (item instanceof Item.Listed found) {
-      endFile();
-      listed(name(found.file()), size(found.kind().words(), found.sizeBytes()));
-    } else if (item instanceof Item.ListedPartition found) {
-      endFile();
-      listed(
-          found.partition(),
-          Figures.count(found.segments(), "segment") + ", " + found.sizeBytes() + " bytes");
-    } else {
-      return false;
-    }
-    return true;
   }
 
   private void endFile() {
@@ -244,70 +232,63 @@ public final class InspectionText implements ItemRenderer {
   }
 
   private static List<FieldBytes> layout(Item item) {
-    if (item instanceof Item.OffsetEntry found) {
-      return found.layout();
-    } else if (item instanceof Item.TimeEntry found) {
-      return found.layout();
-    } else if (item instanceof Item.AbortedTransaction found) {
-      return found.layout();
-    } else if (item instanceof Item.Snapshot found) {
-      return found.layout();
-    } else if (item instanceof Item.UnrecognisedBatch found) {
-      return found.layout();
-    }
-    return item instanceof Item.Producer found ? found.layout() : List.of();
+    return switch (item) {
+      case Item.OffsetEntry found -> found.layout();
+      case Item.TimeEntry found -> found.layout();
+      case Item.AbortedTransaction found -> found.layout();
+      case Item.Snapshot found -> found.layout();
+      case Item.UnrecognisedBatch found -> found.layout();
+      case Item.Producer found -> found.layout();
+      default -> List.of();
+    };
   }
 
   private static String text(Item item) {
-    if (item instanceof Item.OffsetEntry found) {
-      return at(found.offset(), found.relativeOffset()) + ", position " + found.logPosition();
-    } else if (item instanceof Item.TimeEntry found) {
-      return Times.of(found.timestamp()) + ", " + at(found.offset(), found.relativeOffset());
-    } else if (item instanceof Item.AbortedTransaction found) {
-      return "producer "
-          + found.entry().producerId()
-          + ", offsets "
-          + found.entry().firstOffset()
-          + ".."
-          + found.entry().lastOffset()
-          + ", last stable offset "
-          + found.entry().lastStableOffset()
-          + ", version "
-          + found.entry().version();
-    } else if (item instanceof Item.UnrecognisedTransaction found) {
-      return "an entry of version "
-          + found.version()
-          + ", which Kafka 4.4 does not know, at position "
-          + found.position();
-    } else if (item instanceof Item.Snapshot found) {
-      return "version "
-          + found.version()
-          + ", crc "
-          + found.crc()
-          + ", "
-          + Figures.count(found.producers(), "producer")
-          + (found.offset().isPresent() ? ", at offset " + found.offset().getAsLong() : "");
-    } else if (item instanceof Item.Producer found) {
-      return producer(found.entry());
-    } else if (item instanceof Item.LeaderEpoch found) {
-      return "epoch " + found.epoch() + " from offset " + found.startOffset();
-    } else if (item instanceof Item.Checkpoint found) {
-      return found.topic() + "-" + found.partition() + ": " + found.offset();
-    } else if (item instanceof Item.Property found) {
-      return found.name() + " = " + found.value();
-    } else if (item instanceof Item.Preallocated found) {
-      return found.length()
-          + " bytes of zeros from position "
-          + found.position()
-          + ", preallocated";
-    }
-    Item.UnrecognisedBatch found = (Item.UnrecognisedBatch) item;
-    return "a batch of magic "
-        + found.magic()
-        + ", which Kafka 4.4 does not know: "
-        + found.length()
-        + " bytes at position "
-        + found.position();
+    return switch (item) {
+      case Item.OffsetEntry found ->
+          at(found.offset(), found.relativeOffset()) + ", position " + found.logPosition();
+      case Item.TimeEntry found ->
+          Times.of(found.timestamp()) + ", " + at(found.offset(), found.relativeOffset());
+      case Item.AbortedTransaction found ->
+          "producer "
+              + found.entry().producerId()
+              + ", offsets "
+              + found.entry().firstOffset()
+              + ".."
+              + found.entry().lastOffset()
+              + ", last stable offset "
+              + found.entry().lastStableOffset()
+              + ", version "
+              + found.entry().version();
+      case Item.UnrecognisedTransaction found ->
+          "an entry of version "
+              + found.version()
+              + ", which Kafka 4.4 does not know, at position "
+              + found.position();
+      case Item.Snapshot found ->
+          "version "
+              + found.version()
+              + ", crc "
+              + found.crc()
+              + ", "
+              + Figures.count(found.producers(), "producer")
+              + (found.offset().isPresent() ? ", at offset " + found.offset().getAsLong() : "");
+      case Item.Producer found -> producer(found.entry());
+      case Item.LeaderEpoch found ->
+          "epoch " + found.epoch() + " from offset " + found.startOffset();
+      case Item.Checkpoint found -> found.topic() + "-" + found.partition() + ": " + found.offset();
+      case Item.Property found -> found.name() + " = " + found.value();
+      case Item.Preallocated found ->
+          found.length() + " bytes of zeros from position " + found.position() + ", preallocated";
+      case Item.UnrecognisedBatch found ->
+          "a batch of magic "
+              + found.magic()
+              + ", which Kafka 4.4 does not know: "
+              + found.length()
+              + " bytes at position "
+              + found.position();
+      default -> throw new IllegalArgumentException(item + " is no entry of a file");
+    };
   }
 
   private static String at(java.util.OptionalLong offset, int relativeOffset) {

@@ -1,6 +1,5 @@
 package org.logdiff.cli.inspect;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.record.ByteBuilder;
 import org.logdiff.format.batch.RecordBatchHeader;
 import org.logdiff.format.batch.RecordCursor;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Some of what an inspection has found, in its order, and its JSON lines once it was put into
@@ -187,36 +187,42 @@ final class ItemLines {
 
   /** The general form of an item. */
   Object json(Item item) {
-    if (item instanceof Item.LogRecord found) {
-      return json(found, key(found), value(found));
-    } else if (item instanceof Item.Batch found) {
-      return LogItemJson.BatchJson.of(found, atMs);
-    } else if (item instanceof Item.BatchTrouble found) {
-      return LogItemJson.BatchTroubleJson.of(found);
-    } else if (item instanceof Item.OffsetEntry found) {
-      return FileItemJson.OffsetEntryJson.of(found);
-    } else if (item instanceof Item.TimeEntry found) {
-      return FileItemJson.TimeEntryJson.of(found);
-    } else if (item instanceof Item.AbortedTransaction found) {
-      return FileItemJson.AbortedTxnJson.of(found);
-    } else if (item instanceof Item.UnrecognisedTransaction found) {
-      return FileItemJson.UnrecognisedTxnJson.of(found);
-    } else if (item instanceof Item.Snapshot found) {
-      return FileItemJson.SnapshotJson.of(found);
-    } else if (item instanceof Item.Producer found) {
-      return FileItemJson.ProducerJson.of(found);
-    } else if (item instanceof Item.LeaderEpoch found) {
-      return FileItemJson.EpochJson.of(found);
-    } else if (item instanceof Item.Checkpoint found) {
-      return FileItemJson.CheckpointJson.of(found);
-    } else if (item instanceof Item.Property found) {
-      return FileItemJson.PropertyJson.of(found);
-    } else if (item instanceof Item.Damaged found) {
-      return FileItemJson.DamageJson.of(found, shown);
-    } else if (item instanceof Item.Note found) {
-      return FileItemJson.NoteJson.of(found);
-    }
-    return place(item);
+    return switch (item) {
+      case Item.LogRecord found -> json(found, key(found), value(found));
+      case Item.Batch found -> LogItemJson.BatchJson.of(found, atMs);
+      case Item.BatchTrouble found -> LogItemJson.BatchTroubleJson.of(found);
+      case Item.OffsetEntry found -> FileItemJson.OffsetEntryJson.of(found);
+      case Item.TimeEntry found -> FileItemJson.TimeEntryJson.of(found);
+      case Item.AbortedTransaction found -> FileItemJson.AbortedTxnJson.of(found);
+      case Item.UnrecognisedTransaction found -> FileItemJson.UnrecognisedTxnJson.of(found);
+      case Item.Snapshot found -> FileItemJson.SnapshotJson.of(found);
+      case Item.Producer found -> FileItemJson.ProducerJson.of(found);
+      case Item.LeaderEpoch found -> FileItemJson.EpochJson.of(found);
+      case Item.Checkpoint found -> FileItemJson.CheckpointJson.of(found);
+      case Item.Property found -> FileItemJson.PropertyJson.of(found);
+      case Item.Damaged found -> FileItemJson.DamageJson.of(found, shown);
+      case Item.Note found -> FileItemJson.NoteJson.of(found);
+      case Item.DirectoryStart found -> FileItemJson.DirectoryJson.of(found);
+      case Item.FileStart found -> FileItemJson.FileJson.of(found);
+      case Item.Listed found -> FileItemJson.FileJson.of(found);
+      case Item.ListedPartition found -> FileItemJson.PartitionJson.of(found);
+      case Item.Preallocated found ->
+          new LogItemJson.StretchJson(
+              /* type= */ "preallocated",
+              /* file= */ found.file().toString(),
+              found.position(),
+              /* size= */ found.length(),
+              /* magic= */ null,
+              /* fields= */ null);
+      case Item.UnrecognisedBatch found ->
+          new LogItemJson.StretchJson(
+              /* type= */ "unrecognisedBatch",
+              /* file= */ found.file().toString(),
+              found.position(),
+              /* size= */ found.length(),
+              (int) found.magic(),
+              /* fields= */ shown.keys() && shown.values() ? FieldJson.of(found.layout()) : null);
+    };
   }
 
   private Object json(Item.LogRecord item, DecodedField key, DecodedField value) {
@@ -237,30 +243,6 @@ final class ItemLines {
     return decoded.translation().isEmpty() && decoded.note().isEmpty();
   }
 
-  private Object place(Item item) {
-    String file = item.file().toString();
-    if (item instanceof Item.DirectoryStart found) {
-      return FileItemJson.DirectoryJson.of(found);
-    } else if (item instanceof Item.FileStart found) {
-      return FileItemJson.FileJson.of(found);
-    } else if (item instanceof Item.Listed found) {
-      return FileItemJson.FileJson.of(found);
-    } else if (item instanceof Item.ListedPartition found) {
-      return FileItemJson.PartitionJson.of(found);
-    } else if (item instanceof Item.Preallocated found) {
-      return new LogItemJson.StretchJson(
-          "preallocated", file, found.position(), found.length(), null, null);
-    }
-    Item.UnrecognisedBatch found = (Item.UnrecognisedBatch) item;
-    return new LogItemJson.StretchJson(
-        "unrecognisedBatch",
-        file,
-        found.position(),
-        found.length(),
-        (int) found.magic(),
-        shown.keys() && shown.values() ? FieldJson.of(found.layout()) : null);
-  }
-
   /** What the decoder made of a value, as JSON; null if nothing, or if the text is there anyway. */
   private String decoded(Item.LogRecord item) {
     if (item.decoded().isEmpty() || form == DecodedForm.PLAIN_TEXT) {
@@ -270,7 +252,7 @@ final class ItemLines {
     return form == DecodedForm.JSON
         ? JsonOutput.ascii(text)
         : '"'
-            + JsonOutput.ascii(new String(JsonStringEncoder.getInstance().quoteAsString(text)))
+            + JsonOutput.ascii(new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)))
             + '"';
   }
 }

@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import org.logdiff.analysis.report.FindingGroup;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.format.TopicPartition;
 

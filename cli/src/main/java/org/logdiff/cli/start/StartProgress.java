@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.logdiff.analysis.Progress;
 import org.logdiff.analysis.command.start.StartListener;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 

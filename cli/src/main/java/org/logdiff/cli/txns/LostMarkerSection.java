@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.advice.plan.words.Command;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.diagnosis.transaction.health.LostMarker;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.evidence.words.Words;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.output.text.Page;
 

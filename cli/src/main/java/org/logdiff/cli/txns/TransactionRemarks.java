@@ -1,8 +1,8 @@
 package org.logdiff.cli.txns;
 
 import java.io.IOException;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.evidence.words.Figures;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.transaction.listing.ListedTransaction;
 import org.logdiff.analysis.transaction.listing.Outcome;
 import org.logdiff.analysis.transaction.listing.Remark;

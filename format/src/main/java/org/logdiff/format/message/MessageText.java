@@ -3,6 +3,7 @@ package org.logdiff.format.message;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.logdiff.format.Damage;
 import org.logdiff.format.internal.UnknownTaggedField;
 
 /**
@@ -53,27 +54,29 @@ public final class MessageText {
   }
 
   private String text(MessageReading reading) {
-    if (reading instanceof MessageReading.Read read) {
-      String fields = fields(read.fields());
-      return read.name()
-          + " "
-          + read.version()
-          + (fields.isEmpty() ? "" : ": " + fields)
-          + read.damage().map(damage -> "; damaged: " + damage).orElse("");
-    } else if (reading instanceof MessageReading.UnknownType unknown) {
-      return "type "
-          + unknown.type()
-          + (unknown.version().isPresent() ? " version " + unknown.version().getAsInt() : "")
-          + ", which Kafka 4.4 does not know";
-    } else if (reading instanceof MessageReading.UnknownVersion unknown) {
-      return unknown.name()
-          + " "
-          + unknown.version()
-          + ", a version that Kafka 4.4 does not know (up to "
-          + unknown.highestKnownVersion()
-          + ")";
-    }
-    return "damaged: " + ((MessageReading.Unreadable) reading).damage();
+    return switch (reading) {
+      case MessageReading.Read read -> {
+        String fields = fields(read.fields());
+        yield read.name()
+            + " "
+            + read.version()
+            + (fields.isEmpty() ? "" : ": " + fields)
+            + read.damage().map(damage -> "; damaged: " + damage).orElse("");
+      }
+      case MessageReading.UnknownType unknown ->
+          "type "
+              + unknown.type()
+              + (unknown.version().isPresent() ? " version " + unknown.version().getAsInt() : "")
+              + ", which Kafka 4.4 does not know";
+      case MessageReading.UnknownVersion unknown ->
+          unknown.name()
+              + " "
+              + unknown.version()
+              + ", a version that Kafka 4.4 does not know (up to "
+              + unknown.highestKnownVersion()
+              + ")";
+      case MessageReading.Unreadable(Damage damage) -> "damaged: " + damage;
+    };
   }
 
   private String fields(MessageValue.Struct struct) {
@@ -104,26 +107,20 @@ public final class MessageText {
   }
 
   private String text(MessageValue value) {
-    if (value instanceof MessageValue.Whole whole) {
-      return Long.toString(whole.value());
-    } else if (value instanceof MessageValue.Named named) {
-      return named.name();
-    } else if (value instanceof MessageValue.Real real) {
-      return Double.toString(real.value());
-    } else if (value instanceof MessageValue.Flag flag) {
-      return Boolean.toString(flag.value());
-    } else if (value instanceof MessageValue.Text text) {
-      return '"' + text.value().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-    } else if (value instanceof MessageValue.Id id) {
-      return id.value().toString();
-    } else if (value instanceof MessageValue.Raw raw) {
-      return raw.embedded().map(message -> "(" + text(message) + ")").orElseGet(() -> bytes(raw));
-    } else if (value instanceof MessageValue.Items items) {
-      return list(items.values());
-    } else if (value instanceof MessageValue.Struct struct) {
-      return "{" + fields(struct) + "}";
-    }
-    return "null";
+    return switch (value) {
+      case MessageValue.Whole whole -> Long.toString(whole.value());
+      case MessageValue.Named named -> named.name();
+      case MessageValue.Real real -> Double.toString(real.value());
+      case MessageValue.Flag flag -> Boolean.toString(flag.value());
+      case MessageValue.Text text ->
+          '"' + text.value().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+      case MessageValue.Id id -> id.value().toString();
+      case MessageValue.Raw raw ->
+          raw.embedded().map(message -> "(" + text(message) + ")").orElseGet(() -> bytes(raw));
+      case MessageValue.Items items -> list(items.values());
+      case MessageValue.Struct struct -> "{" + fields(struct) + "}";
+      case MessageValue.Null _ -> "null";
+    };
   }
 
   private String list(List<MessageValue> values) {

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.EarlierFingerprints;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.live.state.StoredVerdict.StoredFindings;
 
 /**

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 
 /** Keeps the running brokers of a partition up, wherever a reassignment does the job. */
@@ -47,6 +48,7 @@ record RunningBrokers(Assessment partition) {
     // If files that make a start unsafe stay, so does the warning against a restart.
     return own.stream().anyMatch(each -> each.type() == ClusterAction.REBUILD_BY_REASSIGNMENT)
         || target.findings().stream()
-            .noneMatch(each -> each.detail().hazard() != null || each.kind().isOfStart());
+            .noneMatch(
+                each -> each.detail().hazard() != null || KindMeaning.isOfStart(each.kind()));
   }
 }

@@ -14,6 +14,7 @@ import org.logdiff.analysis.diagnosis.assess.DivergenceFacts;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail.LostEnd;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.account.Balance;
 import org.logdiff.analysis.diagnosis.check.start.PartitionStart;
@@ -107,7 +108,7 @@ record ComparedReplicas(
     return select((partition, finding) ->
         finding.kind().severity() == Severity.ERROR
             && !isOfFollowing(finding)
-            && !finding.kind().isOfStart()
+            && !KindMeaning.isOfStart(finding.kind())
             && concerns(partition, finding, nodeId));
   }
 

@@ -25,6 +25,7 @@ import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.Broker;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.PartitionFacts;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.check.account.Reason;
@@ -292,7 +293,7 @@ final class PlannedStarts {
 
   private boolean matters(Finding finding, String partition, Broker broker, boolean isDown) {
     Hazard hazard = finding.detail().hazard();
-    if (!finding.kind().isOfStart()
+    if (!KindMeaning.isOfStart(finding.kind())
         && finding.kind() != FindingKind.UNACCOUNTED_RECORDS
         && finding.kind() != FindingKind.FILES_DISAGREE) {
       return false;

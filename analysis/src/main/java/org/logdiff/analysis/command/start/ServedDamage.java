@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.start.BrokerTexts;
 import org.logdiff.analysis.diagnosis.check.start.LoadedLog;
@@ -34,7 +35,7 @@ import org.logdiff.format.layout.PartitionDirectory;
 record ServedDamage(LoadedLog log, long servedFromOffset, boolean isOnlyReplica) {
 
   boolean remains(EvidenceView view, Finding finding) throws IOException {
-    if (finding.kind().severity() != Severity.ERROR || finding.kind().isOfStart()) {
+    if (finding.kind().severity() != Severity.ERROR || KindMeaning.isOfStart(finding.kind())) {
       return false;
     }
     Optional<Path> file = finding.exhibits().stream().findFirst().map(Exhibit::file);

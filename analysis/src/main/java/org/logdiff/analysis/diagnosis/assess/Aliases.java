@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 
 /**
  * Recognises the lost markers of one replica by the fingerprints that runs with other evidence have

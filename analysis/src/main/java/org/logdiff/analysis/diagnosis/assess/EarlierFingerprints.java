@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 
 /**
  * Up to 0.9.0, the fingerprint of a finding about a key was made from that key. Stored reports,

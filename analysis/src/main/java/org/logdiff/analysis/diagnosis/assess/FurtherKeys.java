@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.Severity;
 import org.logdiff.format.Bytes;

@@ -30,6 +30,11 @@ public enum KindMeaning {
     return KindTable.of(kind).meaning();
   }
 
+  /** Whether a kind says that a broker must not be started with its files as they are. */
+  public static boolean isOfStart(FindingKind kind) {
+    return of(kind) == UNSAFE_TO_START;
+  }
+
   /** Whether the replica lacks something that another could give it. */
   public boolean isLack() {
     return this == MISSED || this == GONE_BEFORE_CATCH_UP || this == LOST_RECORDS;

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.PartitionBackground;

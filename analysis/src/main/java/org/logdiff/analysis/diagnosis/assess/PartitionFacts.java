@@ -12,7 +12,6 @@ import org.logdiff.analysis.evidence.replica.slim.SlimCopies;
 import org.logdiff.analysis.report.Coverage;
 import org.logdiff.analysis.report.DifferingKeys;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.PartitionBackground;

@@ -168,33 +168,37 @@ public final class SimilarRecords<T extends Record> {
       writePlace(stored, tag(Tag.STORED_LIST, out));
     } else if (Objects.equals(value, like.value)) {
       tag(Tag.AS_MODEL, out);
-    } else if (value instanceof Long number) {
-      tag(Tag.LONG, out).putLong(number);
-    } else if (value instanceof Integer number) {
-      tag(Tag.INT, out).putLong(number);
-    } else if (value instanceof String text) {
-      tag(Tag.TEXT, out).putText(text);
-    } else if (value instanceof Bytes bytes) {
-      tag(Tag.BYTES, out).putBytes(bytes);
-    } else if (value instanceof Optional<?> optional) {
-      write(optional.orElse(null), like.part(0), tag(Tag.OPTIONAL, out));
-    } else if (value instanceof OptionalLong optional && optional.isPresent()) {
-      tag(Tag.OPTIONAL_LONG, out).putLong(optional.getAsLong());
-    } else if (value instanceof List<?> list) {
-      int start = tag(Tag.LIST, out).putLong(list.size()).beginSection();
-      for (int i = 0; i < list.size(); i++) {
-        write(list.get(i), like.part(i), out);
-      }
-      out.endSection(start);
-    } else if (value instanceof Record) {
-      int index = indexOf(value.getClass(), SimilarRecords::layoutOf);
-      tag(Tag.RECORD, out).putLong(index);
-      List<Method> accessors = ((Layout) constants.get(index)).accessors();
-      for (int i = 0; i < accessors.size(); i++) {
-        write(component(value, accessors.get(i)), like.part(i), out);
-      }
     } else {
-      tag(Tag.CONSTANT, out).putLong(indexOf(value, same -> same));
+      writeByType(value, like, out);
+    }
+  }
+
+  private void writeByType(Object value, Model like, Block out) {
+    switch (value) {
+      case Long number -> tag(Tag.LONG, out).putLong(number);
+      case Integer number -> tag(Tag.INT, out).putLong(number);
+      case String text -> tag(Tag.TEXT, out).putText(text);
+      case Bytes bytes -> tag(Tag.BYTES, out).putBytes(bytes);
+      case Optional<?> optional ->
+          write(optional.orElse(null), like.part(0), tag(Tag.OPTIONAL, out));
+      case OptionalLong optional when optional.isPresent() ->
+          tag(Tag.OPTIONAL_LONG, out).putLong(optional.getAsLong());
+      case List<?> list -> {
+        int start = tag(Tag.LIST, out).putLong(list.size()).beginSection();
+        for (int i = 0; i < list.size(); i++) {
+          write(list.get(i), like.part(i), out);
+        }
+        out.endSection(start);
+      }
+      case Record _ -> {
+        int index = indexOf(value.getClass(), SimilarRecords::layoutOf);
+        tag(Tag.RECORD, out).putLong(index);
+        List<Method> accessors = ((Layout) constants.get(index)).accessors();
+        for (int i = 0; i < accessors.size(); i++) {
+          write(component(value, accessors.get(i)), like.part(i), out);
+        }
+      }
+      case null, default -> tag(Tag.CONSTANT, out).putLong(indexOf(value, same -> same));
     }
   }
 

@@ -260,19 +260,16 @@ final class MetadataReplay implements RecordVisitor {
   }
 
   private void take(MetadataBody body, RecordPoint at) {
-    if (body instanceof MetadataBody.BeginTransaction) {
-      isInTransaction = true;
-    } else if (body instanceof MetadataBody.EndTransaction) {
-      held.forEach(record -> state.apply(record.body(), record.at()));
-      endTransaction();
-    } else if (body instanceof MetadataBody.AbortTransaction) {
-      endTransaction();
-    } else if (state.concerns(body)) {
-      if (isInTransaction) {
-        held.add(new Held(body, at));
-      } else {
-        state.apply(body, at);
+    switch (body) {
+      case MetadataBody.BeginTransaction _ -> isInTransaction = true;
+      case MetadataBody.EndTransaction _ -> {
+        held.forEach(record -> state.apply(record.body(), record.at()));
+        endTransaction();
       }
+      case MetadataBody.AbortTransaction _ -> endTransaction();
+      case MetadataBody _ when !state.concerns(body) -> {}
+      case MetadataBody _ when isInTransaction -> held.add(new Held(body, at));
+      default -> state.apply(body, at);
     }
   }
 

@@ -76,39 +76,35 @@ final class MetadataState {
 
   /** Whether a record would change anything here. */
   boolean concerns(MetadataBody body) {
-    if (body instanceof MetadataBody.Topic topic) {
-      return isAskedFor.test(topic.name());
-    } else if (body instanceof MetadataBody.Config config) {
-      return config.resourceType() == MetadataBody.Config.BROKER
-          || config.resourceType() == MetadataBody.Config.TOPIC
-              && isAskedFor.test(config.resourceName());
-    }
-    // Partitions name their topic by id only, and it may have been created in the same transaction.
-    return !(body instanceof MetadataBody.Undecoded);
+    return switch (body) {
+      case MetadataBody.Topic topic -> isAskedFor.test(topic.name());
+      case MetadataBody.Config config ->
+          config.resourceType() == MetadataBody.Config.BROKER
+              || config.resourceType() == MetadataBody.Config.TOPIC
+                  && isAskedFor.test(config.resourceName());
+      default -> // Partitions name their topic by id only, and it may have been created in the same
+          // transaction.
+          !(body instanceof MetadataBody.Undecoded);
+    };
   }
 
   /** Applies a record for which {@link #concerns} holds. */
   void apply(MetadataBody body, RecordPoint at) {
-    if (body instanceof MetadataBody.Topic topic) {
-      add(topic, at);
-    } else if (body instanceof MetadataBody.RemoveTopic removed) {
-      remove(removed, at);
-    } else if (body instanceof MetadataBody.Partition partition) {
-      add(partition, at);
-    } else if (body instanceof MetadataBody.PartitionChange change) {
-      change(change, at);
-    } else if (body instanceof MetadataBody.ClearElr clear) {
-      clearElr(clear, at);
-    } else if (body instanceof MetadataBody.Config config) {
-      configure(config, at);
-    } else if (body instanceof MetadataBody.FeatureLevel level) {
-      if (level.name().equals("metadata.version")) {
-        finalizedVersion = (int) level.featureLevel();
-      } else if (level.name().equals("eligible.leader.replicas.version")) {
-        isElrEnabled = level.featureLevel() > 0;
+    switch (body) {
+      case MetadataBody.Topic topic -> add(topic, at);
+      case MetadataBody.RemoveTopic removed -> remove(removed, at);
+      case MetadataBody.Partition partition -> add(partition, at);
+      case MetadataBody.PartitionChange change -> change(change, at);
+      case MetadataBody.ClearElr clear -> clearElr(clear, at);
+      case MetadataBody.Config config -> configure(config, at);
+      case MetadataBody.FeatureLevel level -> {
+        if (level.name().equals("metadata.version")) {
+          finalizedVersion = (int) level.featureLevel();
+        } else if (level.name().equals("eligible.leader.replicas.version")) {
+          isElrEnabled = level.featureLevel() > 0;
+        }
       }
-    } else {
-      broker(body, at);
+      default -> broker(body, at);
     }
   }
 
@@ -236,46 +232,49 @@ final class MetadataState {
   }
 
   private void broker(MetadataBody body, RecordPoint at) {
-    if (body instanceof MetadataBody.RegisterBroker broker) {
-      add(broker.brokerId(), BrokerEvent.Kind.REGISTERED, at);
-      List<KafkaUuid> earlier = logDirs.put(broker.brokerId(), broker.logDirs());
-      if (earlier != null
-          && !earlier.isEmpty()
-          && !broker.logDirs().isEmpty()
-          && Collections.disjoint(earlier, broker.logDirs())) {
-        withNewLogDirs.add(brokerEvents.get(brokerEvents.size() - 1));
+    switch (body) {
+      case MetadataBody.RegisterBroker broker -> {
+        add(broker.brokerId(), BrokerEvent.Kind.REGISTERED, at);
+        List<KafkaUuid> earlier = logDirs.put(broker.brokerId(), broker.logDirs());
+        if (earlier != null
+            && !earlier.isEmpty()
+            && !broker.logDirs().isEmpty()
+            && Collections.disjoint(earlier, broker.logDirs())) {
+          withNewLogDirs.add(brokerEvents.get(brokerEvents.size() - 1));
+        }
+        racks.put(broker.brokerId(), broker.rack().orElse(""));
+        if (broker.isMigratingZkBroker()) {
+          kraftBrokers.remove(broker.brokerId());
+        } else {
+          kraftBrokers.add(broker.brokerId());
+          firstKRaftBrokerOffset = Math.min(firstKRaftBrokerOffset, at.offset());
+        }
+        broker.features().stream()
+            .filter(feature -> feature.name().equals("metadata.version"))
+            .forEach(feature ->
+                metadataVersions.put(broker.brokerId(), (int) feature.maxSupportedVersion()));
+        if (!broker.fenced()) {
+          add(broker.brokerId(), BrokerEvent.Kind.UNFENCED, at);
+        }
       }
-      racks.put(broker.brokerId(), broker.rack().orElse(""));
-      if (broker.isMigratingZkBroker()) {
-        kraftBrokers.remove(broker.brokerId());
-      } else {
-        kraftBrokers.add(broker.brokerId());
-        firstKRaftBrokerOffset = Math.min(firstKRaftBrokerOffset, at.offset());
+      case MetadataBody.BrokerRegistrationChange change -> {
+        if (change.fenced() != 0) {
+          add(
+              change.brokerId(),
+              change.fenced() < 0 ? BrokerEvent.Kind.UNFENCED : BrokerEvent.Kind.FENCED,
+              at);
+        }
+        if (change.inControlledShutdown() == 1) {
+          add(change.brokerId(), BrokerEvent.Kind.CONTROLLED_SHUTDOWN, at);
+        }
       }
-      broker.features().stream()
-          .filter(feature -> feature.name().equals("metadata.version"))
-          .forEach(feature ->
-              metadataVersions.put(broker.brokerId(), (int) feature.maxSupportedVersion()));
-      if (!broker.fenced()) {
-        add(broker.brokerId(), BrokerEvent.Kind.UNFENCED, at);
+      case MetadataBody.FenceBroker fenced -> add(fenced.id(), BrokerEvent.Kind.FENCED, at);
+      case MetadataBody.UnfenceBroker unfenced -> add(unfenced.id(), BrokerEvent.Kind.UNFENCED, at);
+      case MetadataBody.UnregisterBroker gone -> {
+        add(gone.brokerId(), BrokerEvent.Kind.UNREGISTERED, at);
+        logDirs.remove(gone.brokerId());
       }
-    } else if (body instanceof MetadataBody.BrokerRegistrationChange change) {
-      if (change.fenced() != 0) {
-        add(
-            change.brokerId(),
-            change.fenced() < 0 ? BrokerEvent.Kind.UNFENCED : BrokerEvent.Kind.FENCED,
-            at);
-      }
-      if (change.inControlledShutdown() == 1) {
-        add(change.brokerId(), BrokerEvent.Kind.CONTROLLED_SHUTDOWN, at);
-      }
-    } else if (body instanceof MetadataBody.FenceBroker fenced) {
-      add(fenced.id(), BrokerEvent.Kind.FENCED, at);
-    } else if (body instanceof MetadataBody.UnfenceBroker unfenced) {
-      add(unfenced.id(), BrokerEvent.Kind.UNFENCED, at);
-    } else if (body instanceof MetadataBody.UnregisterBroker gone) {
-      add(gone.brokerId(), BrokerEvent.Kind.UNREGISTERED, at);
-      logDirs.remove(gone.brokerId());
+      default -> {}
     }
   }
 

@@ -62,13 +62,14 @@ public final class LogSummaries {
   }
 
   public void take(Item item) {
-    if (item instanceof Item.DirectoryStart start) {
-      endLog();
-      directory = start.partition().isPresent() ? start : null;
-    } else if (item instanceof Item.FileStart start) {
-      start(start);
-    } else if (current != null) {
-      content(item);
+    switch (item) {
+      case Item.DirectoryStart start -> {
+        endLog();
+        directory = start.partition().isPresent() ? start : null;
+      }
+      case Item.FileStart start -> start(start);
+      case Item _ when current != null -> content(item);
+      default -> {}
     }
   }
 
@@ -120,25 +121,25 @@ public final class LogSummaries {
   }
 
   private void content(Item item) {
-    if (item instanceof Item.Batch batch) {
-      current.add(batch.header());
-      if (batch.isOversized()) {
-        current.add(Count.UNREADABLE_BYTES, batch.header().sizeBytes());
+    switch (item) {
+      case Item.Batch batch -> {
+        current.add(batch.header());
+        if (batch.isOversized()) {
+          current.add(Count.UNREADABLE_BYTES, batch.header().sizeBytes());
+        }
+        if (batch.header().isTransactional() && !batch.header().isControl()) {
+          lastOfProducers.merge(
+              batch.header().producerId(),
+              batch,
+              (a, b) -> a.header().baseOffset() > b.header().baseOffset() ? a : b);
+        }
       }
-      if (batch.header().isTransactional() && !batch.header().isControl()) {
-        lastOfProducers.merge(
-            batch.header().producerId(),
-            batch,
-            (a, b) -> a.header().baseOffset() > b.header().baseOffset() ? a : b);
-      }
-    } else if (item instanceof Item.LogRecord found) {
-      record(found);
-    } else if (item instanceof Item.Damaged damaged) {
-      current.add(Count.UNREADABLE_BYTES, damaged.damage().length());
-    } else if (item instanceof Item.BatchTrouble trouble) {
-      current.add(Count.UNREADABLE_BYTES, trouble.header().sizeBytes());
-    } else if (item instanceof Item.UnrecognisedBatch unknown) {
-      current.add(Count.UNREADABLE_BYTES, unknown.length());
+      case Item.LogRecord found -> record(found);
+      case Item.Damaged damaged -> current.add(Count.UNREADABLE_BYTES, damaged.damage().length());
+      case Item.BatchTrouble trouble ->
+          current.add(Count.UNREADABLE_BYTES, trouble.header().sizeBytes());
+      case Item.UnrecognisedBatch unknown -> current.add(Count.UNREADABLE_BYTES, unknown.length());
+      default -> {}
     }
   }
 

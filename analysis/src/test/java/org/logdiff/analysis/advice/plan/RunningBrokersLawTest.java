@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Hazard;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.StatedPartition;
 import org.logdiff.analysis.evidence.replica.BrokerCopy.Reason;
 import org.logdiff.analysis.report.FindingBuilder;
@@ -98,7 +99,7 @@ class RunningBrokersLawTest {
   private static StatedPartition withFault(FindingKind kind, int node) {
     FindingBuilder finding =
         StatedPartition.ofKey("key", kind, kind == FindingKind.DISPUTED_VALUE ? null : "k" + node);
-    if (kind.isOfStart()) {
+    if (KindMeaning.isOfStart(kind)) {
       finding.detail(
           FindingDetail.of(new Hazard(Hazard.Cause.RECOVERY_TRUNCATES, Path.of("0.log"), "")));
       return new StatedPartition(

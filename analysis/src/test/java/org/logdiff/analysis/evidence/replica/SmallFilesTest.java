@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.ComparisonRequest;
 import org.logdiff.analysis.Progress;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.samples.Sample;
@@ -89,7 +90,7 @@ class SmallFilesTest {
     assertEquals(
         List.of("lost-tombstone kafka2"),
         report.partitions().get(0).findings().stream()
-            .filter(f -> !(f.kind().isOfStart() && f.replica().equals("kafka3")))
+            .filter(f -> !(KindMeaning.isOfStart(f.kind()) && f.replica().equals("kafka3")))
             .map(f -> f.kind().id() + " " + f.replica())
             .toList());
   }

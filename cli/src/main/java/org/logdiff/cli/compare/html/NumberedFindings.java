@@ -1,8 +1,8 @@
 package org.logdiff.cli.compare.html;
 
 import java.util.List;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 
 /** The findings that a partition's picture and timeline show, with their numbers on the page. */

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.advice.plan.PartitionResult;
 import org.logdiff.analysis.advice.plan.words.Remedies;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
 import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.evidence.bulk.LazyList;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaEvidence;
 import org.logdiff.analysis.report.TimelineEntry;
@@ -64,7 +64,7 @@ record PartitionJson(
       return placement.isKnown()
           ? new PlacementJson(
               placement.replicas(),
-              placement.leader() < 0 ? null : placement.leader(),
+              /* leader= */ placement.leader() < 0 ? null : placement.leader(),
               placement.isr(),
               placement.asOfMs())
           : null;
@@ -84,10 +84,10 @@ record PartitionJson(
     static GroupJson of(ListedFindings.Group listed) {
       FindingGroup group = listed.group();
       return new GroupJson(
-          group.first().kind().id(),
+          /* findingId= */ group.first().kind().id(),
           group.first().replica(),
           group.summary(),
-          group.fingerprint(),
+          /* groupFingerprint= */ group.fingerprint(),
           listed.fingerprints());
     }
   }
@@ -109,46 +109,51 @@ record PartitionJson(
     return new PartitionJson(
         report.partition(),
         report.topicId(),
-        Names.of(report.verdict()),
-        Names.of(report.compared()),
-        CoverageJson.of(report.background().coverage()),
-        report.replicas().stream()
+        /* verdict= */ Names.of(report.verdict()),
+        /* compared= */ Names.of(report.compared()),
+        /* coverage= */ CoverageJson.of(report.background().coverage()),
+        /* replicas= */ report.replicas().stream()
             .map(replica -> ReplicaJson.of(replica, evidence(report, replica.name())))
             .toList(),
-        report.transactions().listed().stream().map(TouchedTransactionJson::of).toList(),
-        report.transactions().notListed(),
-        listed.map((each, example) -> {
+        /* transactions= */ report.transactions().listed().stream()
+            .map(TouchedTransactionJson::of)
+            .toList(),
+        /* transactionsNotListed= */ report.transactions().notListed(),
+        /* findings= */ listed.map((each, example) -> {
           counter.run();
           return FindingJson.of(each, remedies.of(example), keys);
         }),
-        report.findingsNotListed() + listed.notListed(),
+        /* findingsNotListed= */ report.findingsNotListed() + listed.notListed(),
         report.findingsKnown(),
-        report.background().readers() == null
+        /* readers= */ report.background().readers() == null
             ? null
             : report.background().readers().stream()
                 .map(each -> ReaderJson.of(each, keys))
                 .toList(),
-        RemedyJson.of(result, inputs::stating),
-        PremisesJson.of(report.background().premises()),
-        report.notExamined().stream().map(NotExaminedJson::of).toList(),
+        /* remedy= */ RemedyJson.of(result, inputs::stating),
+        /* premises= */ PremisesJson.of(report.background().premises()),
+        /* notExamined= */ report.notExamined().stream().map(NotExaminedJson::of).toList(),
         report.background().clusterId(),
         report.topic(),
-        report.number(),
-        result.assessment().names(ReplicaState.WRONG),
-        result.assessment().names(ReplicaState.PROBABLY_WRONG),
-        result.assessment().correctNames(),
+        /* partitionNumber= */ report.number(),
+        /* wrong= */ result.assessment().names(ReplicaState.WRONG),
+        /* probablyWrong= */ result.assessment().names(ReplicaState.PROBABLY_WRONG),
+        /* right= */ result.assessment().correctNames(),
         result.assessment().onlyMostLikely(),
-        since.map(TimelineEntry::fromMs).orElse(null),
-        since.map(TimelineEntry::statement).orElse(null),
-        needsAttention ? Remedies.urgent(result.plan()) : null,
-        listed.groups().stream().map(GroupJson::of).toList(),
-        LazyList.map(report.background().impacts(), impact -> ImpactJson.of(impact, keys)),
-        DifferingKeysJson.of(
+        /* sinceMs= */ since.map(TimelineEntry::fromMs).orElse(null),
+        /* since= */ since.map(TimelineEntry::statement).orElse(null),
+        /* now= */ needsAttention ? Remedies.urgent(result.plan()) : null,
+        /* groups= */ listed.groups().stream().map(GroupJson::of).toList(),
+        /* impacts= */ LazyList.map(
+            report.background().impacts(), impact -> ImpactJson.of(impact, keys)),
+        /* differingKeys= */ DifferingKeysJson.of(
             ListedFindings.first(report.background().differingKeys(), mostKeys), keys),
-        report.background().quorum().stream().map(StartJson.MetadataCopyJson::of).toList(),
-        PlacementJson.of(report.background().placement()),
-        new PartitionSummary(report, result).consequence().orElse(null),
-        LossJson.entries(report, result.assessment())
+        /* quorum= */ report.background().quorum().stream()
+            .map(StartJson.MetadataCopyJson::of)
+            .toList(),
+        /* placement= */ PlacementJson.of(report.background().placement()),
+        /* consequence= */ new PartitionSummary(report, result).consequence().orElse(null),
+        /* losses= */ LossJson.entries(report, result.assessment())
             .flatMap(group -> LossFactsJson.of(group, result.assessment(), keys).stream())
             .toList());
   }

@@ -5,6 +5,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.logdiff.format.Damage;
 import org.logdiff.format.internal.UnknownTaggedField;
 import org.logdiff.format.message.MessageReading;
 import org.logdiff.format.message.MessageValue;
@@ -38,37 +39,43 @@ public record MessageJson(
   record TaggedJson(long tag, String base64) {
     static TaggedJson of(UnknownTaggedField field) {
       return new TaggedJson(
-          Integer.toUnsignedLong(field.tag()),
-          Base64.getEncoder().encodeToString(field.value().toArray()));
+          /* tag= */ Integer.toUnsignedLong(field.tag()),
+          /* base64= */ Base64.getEncoder().encodeToString(field.value().toArray()));
     }
   }
 
   public static MessageJson of(MessageReading reading, boolean showsPrivate) {
-    if (reading instanceof MessageReading.Read read) {
-      return new MessageJson(
-          read.name(),
-          read.type().isPresent() ? read.type().getAsInt() : null,
-          read.version(),
-          fields(read.fields(), showsPrivate),
-          read.damage().map(damage -> "damaged: " + damage).orElse(null));
-    } else if (reading instanceof MessageReading.UnknownType unknown) {
-      return new MessageJson(
-          null,
-          unknown.type(),
-          unknown.version().isPresent() ? unknown.version().getAsInt() : null,
-          null,
-          "a kind that Kafka 4.4 does not know");
-    } else if (reading instanceof MessageReading.UnknownVersion unknown) {
-      return new MessageJson(
-          unknown.name(),
-          unknown.type().isPresent() ? unknown.type().getAsInt() : null,
-          unknown.version(),
-          null,
-          "a version that Kafka 4.4 does not know; the highest is "
-              + unknown.highestKnownVersion());
-    }
-    return new MessageJson(
-        null, null, null, null, "damaged: " + ((MessageReading.Unreadable) reading).damage());
+    return switch (reading) {
+      case MessageReading.Read read ->
+          new MessageJson(
+              read.name(),
+              /* kind= */ read.type().isPresent() ? read.type().getAsInt() : null,
+              read.version(),
+              /* data= */ fields(read.fields(), showsPrivate),
+              /* trouble= */ read.damage().map(damage -> "damaged: " + damage).orElse(null));
+      case MessageReading.UnknownType unknown ->
+          new MessageJson(
+              /* name= */ null,
+              /* kind= */ unknown.type(),
+              /* version= */ unknown.version().isPresent() ? unknown.version().getAsInt() : null,
+              /* data= */ null,
+              /* trouble= */ "a kind that Kafka 4.4 does not know");
+      case MessageReading.UnknownVersion unknown ->
+          new MessageJson(
+              unknown.name(),
+              /* kind= */ unknown.type().isPresent() ? unknown.type().getAsInt() : null,
+              unknown.version(),
+              /* data= */ null,
+              /* trouble= */ "a version that Kafka 4.4 does not know; the highest is "
+                  + unknown.highestKnownVersion());
+      case MessageReading.Unreadable(Damage damage) ->
+          new MessageJson(
+              /* name= */ null,
+              /* kind= */ null,
+              /* version= */ null,
+              /* data= */ null,
+              /* trouble= */ "damaged: " + damage);
+    };
   }
 
   private static Map<String, Object> fields(MessageValue.Struct struct, boolean showsPrivate) {
@@ -87,33 +94,29 @@ public record MessageJson(
   }
 
   private static Object value(MessageValue value, boolean showsPrivate) {
-    if (value instanceof MessageValue.Whole whole) {
-      return whole.value();
-    } else if (value instanceof MessageValue.Named named) {
-      return named.name();
-    } else if (value instanceof MessageValue.Real real) {
-      return real.value();
-    } else if (value instanceof MessageValue.Flag flag) {
-      return flag.value();
-    } else if (value instanceof MessageValue.Text text) {
-      return text.value();
-    } else if (value instanceof MessageValue.Id id) {
-      return id.value().toString();
-    } else if (value instanceof MessageValue.Raw raw) {
-      return raw(raw, showsPrivate);
-    } else if (value instanceof MessageValue.Items items) {
-      List<MessageValue> values = items.values();
-      return values.stream().map(item -> value(item, showsPrivate)).toList();
-    } else if (value instanceof MessageValue.Struct struct) {
-      return fields(struct, showsPrivate);
-    }
-    return null;
+    return switch (value) {
+      case MessageValue.Whole whole -> whole.value();
+      case MessageValue.Named named -> named.name();
+      case MessageValue.Real real -> real.value();
+      case MessageValue.Flag flag -> flag.value();
+      case MessageValue.Text text -> text.value();
+      case MessageValue.Id id -> id.value().toString();
+      case MessageValue.Raw raw -> raw(raw, showsPrivate);
+      case MessageValue.Items items -> {
+        List<MessageValue> values = items.values();
+        yield values.stream().map(item -> value(item, showsPrivate)).toList();
+      }
+      case MessageValue.Struct struct -> fields(struct, showsPrivate);
+      case MessageValue.Null _ -> null;
+    };
   }
 
   private static RawJson raw(MessageValue.Raw raw, boolean showsPrivate) {
     return new RawJson(
-        raw.value().length(),
-        showsPrivate ? Base64.getEncoder().encodeToString(raw.value().toArray()) : null,
-        raw.embedded().map(message -> of(message, showsPrivate)).orElse(null));
+        /* size= */ raw.value().length(),
+        /* base64= */ showsPrivate
+            ? Base64.getEncoder().encodeToString(raw.value().toArray())
+            : null,
+        /* message= */ raw.embedded().map(message -> of(message, showsPrivate)).orElse(null));
   }
 }

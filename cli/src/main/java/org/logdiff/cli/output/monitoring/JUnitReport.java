@@ -10,8 +10,8 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.cli.console.Printable;
 

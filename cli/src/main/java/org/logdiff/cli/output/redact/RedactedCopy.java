@@ -62,34 +62,31 @@ final class RedactedCopy {
   }
 
   private Object of(Object value, UnaryOperator<String> strings) {
-    if (value instanceof String text) {
-      return strings.apply(text);
-    } else if (isKept(value)) {
+    if (!(value instanceof String) && isKept(value)) {
       return value;
-    } else if (value instanceof Path path) {
-      return Path.of(Shown.path(path));
-    } else if (value instanceof FurtherKeys further) {
-      return further.map(this::fingerprint, finding -> (Finding) of(finding));
-    } else if (value instanceof ExhibitContent content) {
-      // The header has a checksum, by which a guess could be checked.
-      return new ExhibitContent(salt.digest(content.sha256()), Optional.empty(), Optional.empty());
-    } else if (value instanceof Optional<?> optional) {
-      return optional.map(each -> of(each, strings));
-
-    } else if (value instanceof List<?> list) {
-      return list.stream().map(each -> of(each, strings)).toList();
-    } else if (value instanceof Set<?> set) {
-      return set.stream()
-          .map(each -> of(each, strings))
-          .collect(Collectors.toCollection(LinkedHashSet::new));
-    } else if (value instanceof Map<?, ?> map) {
-      Map<Object, Object> copy = new LinkedHashMap<>();
-      map.forEach((key, each) -> copy.put(of(key, strings), of(each, strings)));
-      return copy;
-    } else if (value instanceof Record record) {
-      return copy(record);
     }
-    throw new IllegalStateException("cannot redact " + value.getClass());
+    return switch (value) {
+      case String text -> strings.apply(text);
+      case Path path -> Path.of(Shown.path(path));
+      case FurtherKeys further -> further.map(this::fingerprint, finding -> (Finding) of(finding));
+      case ExhibitContent content -> {
+        // The header has a checksum, by which a guess could be checked.
+        yield new ExhibitContent(salt.digest(content.sha256()), Optional.empty(), Optional.empty());
+      }
+      case Optional<?> optional -> optional.map(each -> of(each, strings));
+      case List<?> list -> list.stream().map(each -> of(each, strings)).toList();
+      case Set<?> set ->
+          set.stream()
+              .map(each -> of(each, strings))
+              .collect(Collectors.toCollection(LinkedHashSet::new));
+      case Map<?, ?> map -> {
+        Map<Object, Object> copy = new LinkedHashMap<>();
+        map.forEach((key, each) -> copy.put(of(key, strings), of(each, strings)));
+        yield copy;
+      }
+      case Record record -> copy(record);
+      default -> throw new IllegalStateException("cannot redact " + value.getClass());
+    };
   }
 
   /** The renderers hash keys, and the names that were read from keys, with the salt. */
@@ -186,14 +183,12 @@ final class RedactedCopy {
   }
 
   private Object path(Record owner, Path path) {
-    if (owner instanceof Exhibit exhibit) {
-      return names.ofReplica(brokers.stored(exhibit.replica()), path);
-    } else if (owner instanceof ExaminedFile file) {
-      return names.ofReplica(brokers.stored(file.replica()), path);
-    } else if (owner instanceof ReplicaSummary replica) {
-      return names.ofReplica(brokers.stored(replica.name()), path);
-    }
-    return of(path);
+    return switch (owner) {
+      case Exhibit exhibit -> names.ofReplica(brokers.stored(exhibit.replica()), path);
+      case ExaminedFile file -> names.ofReplica(brokers.stored(file.replica()), path);
+      case ReplicaSummary replica -> names.ofReplica(brokers.stored(replica.name()), path);
+      default -> of(path);
+    };
   }
 
   private String fingerprint(String plain) {

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.evidence.words.Words;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.MetadataCopy;
 import org.logdiff.analysis.report.MetadataCopy.Joining;
 

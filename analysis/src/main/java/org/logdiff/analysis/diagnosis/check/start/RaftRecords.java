@@ -226,17 +226,22 @@ final class RaftRecords {
     }
     lastChangeOffset = records.offset();
     MetadataBody body = record.map(MetadataRecord::body).orElse(null);
-    if (body instanceof MetadataBody.FeatureLevel level
-        && level.name().equals("metadata.version")) {
-      metadataVersion = level.featureLevel();
-      firstMetadataVersion = firstMetadataVersion == 0 ? metadataVersion : firstMetadataVersion;
-      highestMetadataVersion = Math.max(highestMetadataVersion, metadataVersion);
-    } else if (body instanceof MetadataBody.FeatureLevel level) {
-      features.put(level.name(), (int) level.featureLevel());
-    } else if (body instanceof MetadataBody.RegisterBroker broker) {
-      Map<String, Integer> highest = new TreeMap<>();
-      broker.features().forEach(each -> highest.put(each.name(), (int) each.maxSupportedVersion()));
-      registeredFeatures.put(broker.brokerId(), highest);
+    switch (body) {
+      case MetadataBody.FeatureLevel level when level.name().equals("metadata.version") -> {
+        metadataVersion = level.featureLevel();
+        firstMetadataVersion = firstMetadataVersion == 0 ? metadataVersion : firstMetadataVersion;
+        highestMetadataVersion = Math.max(highestMetadataVersion, metadataVersion);
+      }
+      case MetadataBody.FeatureLevel level ->
+          features.put(level.name(), (int) level.featureLevel());
+      case MetadataBody.RegisterBroker broker -> {
+        Map<String, Integer> highest = new TreeMap<>();
+        broker
+            .features()
+            .forEach(each -> highest.put(each.name(), (int) each.maxSupportedVersion()));
+        registeredFeatures.put(broker.brokerId(), highest);
+      }
+      case null, default -> {}
     }
     return body != null && !(body instanceof MetadataBody.Undecoded)
         ? Optional.empty()

@@ -59,6 +59,8 @@ public final class CauseSearch {
     if (tombstone instanceof Tombstone.Undetermined open) {
       if (open.doubt() == Doubt.NEEDS_SHORT_RETENTION) {
         inquiry.addForLosers(Support.ORDINARY, open.doubt());
+      } else if (open.doubt() == Doubt.IN_TAIL) {
+        inquiry.addForHolder(Support.ORDINARY, open.doubt());
       } else {
         inquiry.add(difference.judgement().replica(), Support.ORDINARY, open.doubt());
       }
@@ -66,7 +68,10 @@ public final class CauseSearch {
     for (Cause cause : causes) {
       tombstone.presentTo(cause, inquiry);
     }
-    if (inquiry.isInDoubt()) {
+    if (inquiry.found().isEmpty()) {
+      inquiry.addForHolder(Support.ORDINARY, Doubt.NO_KNOWN_CAUSE);
+      inquiry.addForLosers(Support.ORDINARY, Doubt.NO_KNOWN_CAUSE);
+    } else if (inquiry.isInDoubt()) {
       for (Cause cause : causes) {
         cause.ifInDoubt(inquiry);
       }
@@ -107,7 +112,7 @@ public final class CauseSearch {
     }
   }
 
-  /** The listed cause of a class, for a finding that needs more of that cause's evidence. */
+  /** The cause that has found an event, for a finding that needs more of that cause's evidence. */
   public <T extends Cause> T cause(Class<T> type) {
     return causes.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
   }

@@ -49,7 +49,9 @@ public enum Doubt implements ReplicaEvent {
           + " not reached the aborted record that would explain that"),
   HIDDEN_BY_DAMAGE(
       NotExamined.Cause.OTHER,
-      "a later value or tombstone may be in a part of the log that is damaged or was not copied");
+      "a later value or tombstone may be in a part of the log that is damaged or was not copied"),
+  /** The listed causes explain every difference, unless one of them is taken out. */
+  NO_KNOWN_CAUSE(NotExamined.Cause.OTHER, "the replicas differ on it, and no known cause fits");
 
   private final NotExamined.Cause cause;
   private final String why;

@@ -9,6 +9,7 @@ import org.logdiff.analysis.diagnosis.assess.Election;
 import org.logdiff.analysis.diagnosis.assess.ElectionForecast;
 import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
+import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.check.start.ElectionHazard;
 import org.logdiff.analysis.diagnosis.check.start.StartFindings;
@@ -112,7 +113,7 @@ public record ElectionFindings(
       return true;
     }
     return name(loss.elected().leader()).equals(other.replica())
-        && (other.kind().isOfStart()
+        && (KindMeaning.isOfStart(other.kind())
             || other.mayBeOfIncompleteCopy()
             || other.kind() == FindingKind.DAMAGED_BATCH);
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.diagnosis.assess.Fingerprint;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyGroups;
@@ -25,7 +26,6 @@ import org.logdiff.analysis.evidence.replica.key.KeyHash;
 import org.logdiff.analysis.evidence.replica.key.LongTable;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.Bytes;
 

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseSearch;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
@@ -24,7 +25,6 @@ import org.logdiff.analysis.diagnosis.compare.evidence.KeyProgress;
 import org.logdiff.analysis.diagnosis.compare.evidence.ScanRequest;
 import org.logdiff.analysis.evidence.bulk.LazyList;
 import org.logdiff.analysis.evidence.replica.key.LongTable;
-import org.logdiff.analysis.report.FindingGroup;
 
 /**
  * Divides the suspicious keys into losses: keys with the same possible causes, and with findings

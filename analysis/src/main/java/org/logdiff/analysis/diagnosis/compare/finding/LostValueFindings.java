@@ -5,8 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.CleanedPastHighWatermark;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.DivergedTombstone;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.LostRange;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedAbort;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.SkippedMarker;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.UncleanElection;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.UncommittedRecordKept;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.ValueRemovedAsAborted;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
@@ -61,8 +67,7 @@ public final class LostValueFindings {
 
   private Finding finding(ValueFindings.Case lost) throws IOException {
     KeyEvaluation key = lost.difference().key();
-    ReplicaEvent event = lost.cause().event();
-    boolean isCutOff = event instanceof UncleanElection.Event;
+    Why why = why((ReplicaEvent.Loss) lost.cause().event());
     Replica replica = context.replicas().get(lost.cause().replica());
     Replica witness = context.replicas().get(lost.difference().holder());
     long offset = lost.difference().offset();
@@ -77,20 +82,8 @@ public final class LostValueFindings {
             replica,
             key.history.hash,
             offset,
-            replica.name()
-                + " lacks the record at offset "
-                + offset
-                + (isCutOff
-                    ? ": the record that had superseded it there was truncated"
-                    : event instanceof LostRange.Event range
-                        ? ", and has no batch from there to offset "
-                            + (range.goesOnAt() - 1)
-                            + ", as after the loss of a segment"
-                        : ", and nothing explains why"))
-        .event(
-            isCutOff
-                ? LifeEvent.TAIL_CUT_OFF
-                : event instanceof LostRange.Event ? LifeEvent.LOST_SEGMENT : LifeEvent.UNKNOWN)
+            replica.name() + " lacks the record at offset " + offset + why.clause)
+        .event(why.event)
         .records(offset)
         .confidence(Confidence.DERIVED)
         .at(offset)
@@ -110,6 +103,31 @@ public final class LostValueFindings {
                 .next(offset)
                 .toPicture())
         .build();
+  }
+
+  /** What has happened to the replica, and the end of the summary that says so. */
+  private record Why(LifeEvent event, String clause) {}
+
+  private static Why why(ReplicaEvent.Loss loss) {
+    return switch (loss) {
+      case UncleanElection.Event _ ->
+          new Why(
+              LifeEvent.TAIL_CUT_OFF, ": the record that had superseded it there was truncated");
+      case LostRange.Event(long goesOnAt, _) ->
+          new Why(
+              LifeEvent.LOST_SEGMENT,
+              ", and has no batch from there to offset %s, as after the loss of a segment"
+                  .formatted(goesOnAt - 1));
+      // The finding lists these among its possible causes, and states none of them.
+      case CleanedPastHighWatermark.Event _,
+          DivergedTombstone.Event _,
+          LostRange.Unexplained _,
+          MissedAbort.Event _,
+          SkippedMarker.Event _,
+          UncommittedRecordKept.Event _,
+          ValueRemovedAsAborted.Event _ ->
+          new Why(LifeEvent.UNKNOWN, ", and nothing explains why");
+    };
   }
 
   /** Why no deletion explains it. */

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.Aliases;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
@@ -28,7 +29,6 @@ import org.logdiff.analysis.evidence.bulk.LossOptions;
 import org.logdiff.analysis.evidence.replica.Replica;
 import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.TimelineEntry;
 
 /**

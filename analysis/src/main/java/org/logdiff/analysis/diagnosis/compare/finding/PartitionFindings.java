@@ -15,7 +15,6 @@ import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.diagnosis.check.account.Entry;
 import org.logdiff.analysis.diagnosis.check.account.MissingSegmentFinding;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Diagnosis;
-import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedCommit;
 import org.logdiff.analysis.diagnosis.compare.evidence.ClusterWord;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeptData;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
@@ -177,8 +176,7 @@ public final class PartitionFindings {
     KeyLosses keys =
         new KeyLosses(
             evidence.details().orElseThrow().groups(), diagnosis.keys(), request, further);
-    ValueFindings values =
-        new ValueFindings(evidence, request, diagnosis.keys().cause(MissedCommit.class), notes);
+    ValueFindings values = new ValueFindings(evidence, request, diagnosis.keys(), notes);
     List<Finding> ofKeys =
         LazyList.concat(
             List.of(
@@ -196,8 +194,7 @@ public final class PartitionFindings {
       throws IOException {
     List<NotExamined> notedForExamples = new ArrayList<>();
     List<Finding> own =
-        new ValueFindings(
-                evidence, request, diagnosis.keys().cause(MissedCommit.class), notedForExamples)
+        new ValueFindings(evidence, request, diagnosis.keys(), notedForExamples)
             .of(diagnosis.keys().of(key), each -> 1);
     return settled(
         dated(

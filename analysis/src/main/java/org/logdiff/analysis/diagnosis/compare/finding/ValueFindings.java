@@ -9,20 +9,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseSearch;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Doubt;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCause;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.TakenForAborted;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Tombstone;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedAbort;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedCommit;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedTombstone;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.RestoredReplica;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.SkippedTombstone;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.TombstoneMissedByAll;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.TruncatedTombstone;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionEvidence;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
 import org.logdiff.analysis.diagnosis.compare.evidence.ScanRequest;
+import org.logdiff.analysis.diagnosis.transaction.MissedEnd;
 import org.logdiff.analysis.evidence.bulk.Spool;
 import org.logdiff.analysis.evidence.replica.key.KeyCase;
 import org.logdiff.analysis.evidence.replica.key.KeyJudgement;
@@ -39,12 +46,12 @@ final class ValueFindings {
   private final PartitionTransactions transactions;
   private final List<NotExamined> notes;
   private final Alternatives alternatives;
-  private final MissedCommit commits;
+  private final CauseSearch search;
 
   /** By replica: the lowest value that a finding blames on a lost COMMIT whose data is gone. */
   private final Map<Integer, Case> firstOfLostCommits = new TreeMap<>();
 
-  /** The replica and the {@link MissedCommit#abortOffset} of each such finding. */
+  /** The replica and the {@link MissedCommit.WithoutRecords#abortOffset} of each such finding. */
   private final Set<Map.Entry<Integer, Long>> reportedCommits = new HashSet<>();
 
   private final ScanRequest request;
@@ -75,9 +82,9 @@ final class ValueFindings {
   ValueFindings(
       PartitionEvidence evidence,
       ScanRequest request,
-      MissedCommit commits,
+      CauseSearch search,
       List<NotExamined> notes) {
-    this.commits = commits;
+    this.search = search;
     context = evidence.context();
     transactions = evidence.transactions();
     this.request = request;
@@ -134,10 +141,7 @@ final class ValueFindings {
       findings.accept(Alternatives.withDoubt(finding(cases, tombstones)));
     }
     for (List<PossibleCauses> dispute : disputes.values()) {
-      findings.accept(
-          Alternatives.withDoubt(
-              new DisputedValues(context, transactions)
-                  .finding(dispute.get(0), alternatives.ofAll(dispute))));
+      findings.accept(Alternatives.withDoubt(disputed(dispute)));
     }
     return findings.toList();
   }
@@ -150,8 +154,8 @@ final class ValueFindings {
     Spool<Finding> findings = request.listing().spool();
     VanishedFindings maker = new VanishedFindings(context, transactions, 0, true);
     for (Case reported : firstOfLostCommits.values()) {
-      for (Map.Entry<Long, ReplicaEvent> other :
-          commits.allProven(reported.difference()).entrySet()) {
+      for (Map.Entry<Long, MissedCommit.WithoutRecords> other :
+          search.cause(MissedCommit.class).allProven(reported.difference()).entrySet()) {
         if (!reportedCommits.contains(Map.entry(reported.cause.replica(), other.getKey()))) {
           PossibleCause cause =
               new PossibleCause(
@@ -164,7 +168,8 @@ final class ValueFindings {
                       .map(each ->
                           each == reported.cause
                               ? cause
-                              : MissedCommit.abortOffset(each.event()) == other.getKey()
+                              : each.event() instanceof MissedCommit.WithoutRecords lost
+                                      && lost.abortOffset() == other.getKey()
                                   ? reported.cause
                                   : each)
                       .toList(),
@@ -172,7 +177,7 @@ final class ValueFindings {
           findings.accept(
               Alternatives.withDoubt(
                   maker.finding(
-                      cause.event(),
+                      other.getValue(),
                       List.of(reported.difference()),
                       alternatives.of(instead, cause))));
         }
@@ -188,54 +193,74 @@ final class ValueFindings {
         : explanation.reported().stream().flatMap(cause -> cause.sharedFinding().stream()).toList();
   }
 
+  /** The finding that a cause leads, for the keys that share it. */
   private Finding finding(List<Case> cases, KeyFindings tombstones) throws IOException {
-    Case first = cases.get(0);
-    ReplicaEvent event = first.cause.event();
+    Case first = cases.getFirst();
     KeyEvaluation key = first.difference().key();
     KeyJudgement judgement = first.difference().judgement();
-    if (event instanceof MissedTombstone.AtRisk) {
-      return tombstones.atRisk(key, judgement);
-    }
-    if (event instanceof MissedCommit.WithRecords data) {
-      long tombstone = ((Tombstone.Exists) first.explanation.tombstone()).offset();
-      return new TakenForAbortedFindings(context, transactions, notes)
-          .finding(
-              key,
-              new KeyJudgement(
-                  KeyCase.TOMBSTONE_ELSEWHERE,
-                  judgement.replica(),
-                  Integer.numberOfTrailingZeros(key.history.at(tombstone).mask()),
-                  judgement.offset(),
-                  tombstone),
-              data.taken());
-    }
-    List<Reading> all =
-        cases.stream()
-            .flatMap(each -> alternatives.of(each.explanation, each.cause).stream())
-            .distinct()
-            .toList();
-    if (event instanceof MissedTombstone.Existing missed) {
-      Tombstone.Exists seen = missed.tombstone();
-      return tombstones
-          .observed(key, judgement, seen.offset(), seen.replica(), seen.inDeletedSegment())
-          .withCauses(all);
-    }
-    if (event instanceof MissedTombstone.Removed gone) {
-      return tombstones.inferred(key, judgement, gone.tombstone()).withCauses(all);
-    }
-    if (event instanceof MissedAbort.Event missed && !missed.aborts().isEmpty()) {
-      return new MisledCleanerFindings(context, transactions)
-          .finding(cases, missed.aborts().get(0))
-          .withCauses(all);
-    }
-    if (event instanceof ReplicaEvent.Loss) {
-      return new LostValueFindings(context, transactions).finding(first, all);
-    }
+    return switch (first.cause.event()) {
+      case MissedTombstone.AtRisk _ -> tombstones.atRisk(key, judgement);
+      case MissedTombstone.Existing(Tombstone.Exists seen) ->
+          tombstones
+              .observed(key, judgement, seen.offset(), seen.replica(), seen.inDeletedSegment())
+              .withCauses(causesOf(cases));
+      case MissedTombstone.Removed(Tombstone.Fits gone) ->
+          tombstones.inferred(key, judgement, gone).withCauses(causesOf(cases));
+      case MissedCommit.WithRecords(TakenForAborted taken) -> takenForAborted(first, taken);
+      case MissedCommit.WithoutRecords lost -> vanished(cases, lost);
+      case MissedAbort.Event(List<MissedEnd> aborts) when !aborts.isEmpty() ->
+          new MisledCleanerFindings(context, transactions)
+              .finding(cases, aborts.getFirst())
+              .withCauses(causesOf(cases));
+      case ReplicaEvent.Loss _ ->
+          new LostValueFindings(context, transactions).finding(first, causesOf(cases));
+      // These only compete with the causes above. If one is left alone, no replica is blamed.
+      case MissedCommit.WithoutTrace _,
+          RestoredReplica.Event _,
+          SkippedTombstone.Event _,
+          TombstoneMissedByAll.Event _,
+          TruncatedTombstone.Event _,
+          ReplicaEvent.WrongAssumption _ ->
+          disputed(List.of(first.explanation));
+      case Doubt doubt -> throw new IllegalStateException(doubt + " gets a note, and no finding");
+    };
+  }
+
+  private List<Reading> causesOf(List<Case> cases) {
+    return cases.stream()
+        .flatMap(each -> alternatives.of(each.explanation, each.cause).stream())
+        .distinct()
+        .toList();
+  }
+
+  private Finding disputed(List<PossibleCauses> dispute) throws IOException {
+    return new DisputedValues(context, transactions)
+        .finding(dispute.getFirst(), alternatives.ofAll(dispute));
+  }
+
+  private Finding takenForAborted(Case first, TakenForAborted taken) throws IOException {
+    KeyEvaluation key = first.difference().key();
+    KeyJudgement judgement = first.difference().judgement();
+    long tombstone = ((Tombstone.Exists) first.explanation.tombstone()).offset();
+    return new TakenForAbortedFindings(context, transactions, notes)
+        .finding(
+            key,
+            new KeyJudgement(
+                KeyCase.TOMBSTONE_ELSEWHERE,
+                judgement.replica(),
+                Integer.numberOfTrailingZeros(key.history.at(tombstone).mask()),
+                judgement.offset(),
+                tombstone),
+            taken);
+  }
+
+  private Finding vanished(List<Case> cases, MissedCommit.WithoutRecords lost) throws IOException {
+    Case first = cases.getFirst();
     firstOfLostCommits.putIfAbsent(first.cause.replica(), first);
-    reportedCommits.add(Map.entry(first.cause.replica(), MissedCommit.abortOffset(event)));
-    return new VanishedFindings(
-            context, transactions, Case.keysOf(cases), commits.hasRival(first.difference(), event))
-        .finding(event, cases.stream().map(Case::difference).toList(), all);
+    reportedCommits.add(Map.entry(first.cause.replica(), lost.abortOffset()));
+    boolean hasRival = search.cause(MissedCommit.class).hasRival(first.difference(), lost);
+    return new VanishedFindings(context, transactions, Case.keysOf(cases), hasRival)
+        .finding(lost, cases.stream().map(Case::difference).toList(), causesOf(cases));
   }
 
   private void note(PossibleCauses explanation, PossibleCause cause, int keys) {

@@ -8,7 +8,6 @@ import org.logdiff.analysis.diagnosis.assess.FindingDetail;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.MarkerPlace;
-import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedCommit;
 import org.logdiff.analysis.diagnosis.compare.evidence.Offsets;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
@@ -66,16 +65,14 @@ public final class VanishedFindings {
     this.transactions = transactions;
   }
 
-  Finding finding(ReplicaEvent event, List<Difference> keys, List<Reading> readings)
+  Finding finding(MissedCommit.WithoutRecords event, List<Difference> keys, List<Reading> readings)
       throws IOException {
-    FindingBuilder finding;
-    if (event instanceof MissedCommit.InIndex index) {
-      finding = finding(index.missed(), keys);
-    } else if (event instanceof MissedCommit.InSnapshot open) {
-      finding = finding(open.transaction(), keys);
-    } else {
-      finding = finding((MissedCommit.BetweenIndexes) event, keys);
-    }
+    FindingBuilder finding =
+        switch (event) {
+          case MissedCommit.InIndex(EndMissedByIndex missed) -> finding(missed, keys);
+          case MissedCommit.InSnapshot(VanishedTransaction open) -> finding(open, keys);
+          case MissedCommit.BetweenIndexes indexes -> finding(indexes, keys);
+        };
     if (readings.stream()
         .anyMatch(reading ->
             reading.replica() != null

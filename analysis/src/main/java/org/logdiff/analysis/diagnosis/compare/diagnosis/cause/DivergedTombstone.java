@@ -43,7 +43,7 @@ import org.logdiff.analysis.report.LifeEvent;
  * verdict: kafka1 not-ruled-out, kafka2 probably-wrong, kafka3 probably-wrong
  * </pre>
  */
-record DivergedTombstone(CauseEvidence evidence) implements Cause {
+public record DivergedTombstone(CauseEvidence evidence) implements Cause {
   @Override
   public void ifTombstoneExists(Inquiry inquiry, Tombstone.Exists tombstone) throws IOException {
     if (tombstone.inDeletedSegment() != null) {
@@ -57,7 +57,7 @@ record DivergedTombstone(CauseEvidence evidence) implements Cause {
     }
   }
 
-  record Event() implements ReplicaEvent.Loss {
+  public record Event() implements ReplicaEvent.Loss {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return new CauseWords(

@@ -212,18 +212,18 @@ public final class MissedCommit implements Cause {
    * marker or the coordinator's log. Nothing is left of their data, so any of these transactions
    * can have had the tombstone.
    *
-   * @return by {@link #abortOffset}
+   * @return by {@link WithoutRecords#abortOffset}
    */
-  public SortedMap<Long, ReplicaEvent> allProven(Difference difference) {
-    SortedMap<Long, ReplicaEvent> all = new TreeMap<>();
-    Stream.<ReplicaEvent>concat(
+  public SortedMap<Long, WithoutRecords> allProven(Difference difference) {
+    SortedMap<Long, WithoutRecords> all = new TreeMap<>();
+    Stream.<WithoutRecords>concat(
             inIndex(difference).filter(EndMissedByIndex::isCommit).map(InIndex::new),
             evidence
                 .tombstones()
                 .vanishedAbove(difference)
                 .filter(each -> each.isCommitLost() && isAbortedInIndex(each))
                 .map(InSnapshot::new))
-        .forEach(event -> all.putIfAbsent(abortOffset(event), event));
+        .forEach(event -> all.putIfAbsent(event.abortOffset(), event));
     return all;
   }
 
@@ -231,8 +231,8 @@ public final class MissedCommit implements Cause {
    * Whether the files show a further transaction without data and without its marker, which can
    * have had the tombstone.
    */
-  public boolean hasRival(Difference difference, ReplicaEvent reported) {
-    return Stream.<Stream<ReplicaEvent>>of(
+  public boolean hasRival(Difference difference, WithoutRecords reported) {
+    return Stream.<Stream<WithoutRecords>>of(
             inIndex(difference)
                 .filter(each -> each.isCommit() || each.kind().isEmpty())
                 .map(InIndex::new),
@@ -243,23 +243,9 @@ public final class MissedCommit implements Cause {
                 .map(InSnapshot::new),
             longerAborts.computeIfAbsent(difference.holder(), this::longerAborts).stream()
                 .filter(each -> difference.offset() < each.others().entry().firstOffset())
-                .map(ReplicaEvent.class::cast))
+                .map(WithoutRecords.class::cast))
         .flatMap(causes -> causes)
-        .anyMatch(event -> abortOffset(event) != abortOffset(reported));
-  }
-
-  /**
-   * Of the ABORT that has taken the place of a lost COMMIT whose data is gone; -1 for any other
-   * cause.
-   */
-  public static long abortOffset(ReplicaEvent event) {
-    if (event instanceof InIndex index) {
-      return index.missed().abortOffset();
-    }
-    if (event instanceof InSnapshot open && open.transaction().nextEnd() != null) {
-      return open.transaction().nextEnd().firstOffset();
-    }
-    return event instanceof BetweenIndexes indexes ? indexes.own().entry().lastOffset() : -1;
+        .anyMatch(event -> event.abortOffset() != reported.abortOffset());
   }
 
   private boolean isAbortedInIndex(VanishedTransaction open) {
@@ -298,8 +284,21 @@ public final class MissedCommit implements Cause {
     }
   }
 
+  /** The files show the transaction, but no replica has its records any more. */
+  public sealed interface WithoutRecords extends ReplicaEvent.Deletion {
+    /** Of the ABORT that has taken the place of the lost COMMIT; -1 if none is known. */
+    default long abortOffset() {
+      return switch (this) {
+        case InIndex(EndMissedByIndex missed) -> missed.abortOffset();
+        case BetweenIndexes indexes -> indexes.own().entry().lastOffset();
+        case InSnapshot(VanishedTransaction open) ->
+            open.nextEnd() == null ? -1 : open.nextEnd().firstOffset();
+      };
+    }
+  }
+
   /** An entry of the holder's {@code .txnindex} spans a marker that other replicas have. */
-  public record InIndex(EndMissedByIndex missed) implements ReplicaEvent.Deletion {
+  public record InIndex(EndMissedByIndex missed) implements WithoutRecords {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return removedAsAborted(replica, missed.producerId(), missed.firstOffset());
@@ -316,7 +315,7 @@ public final class MissedCommit implements Cause {
    * same ABORT marker.
    */
   public record BetweenIndexes(Replica.AbortedIn own, int other, Replica.AbortedIn others)
-      implements ReplicaEvent.Deletion {
+      implements WithoutRecords {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return removedAsAborted(replica, own.entry().producerId(), own.entry().firstOffset());
@@ -329,7 +328,7 @@ public final class MissedCommit implements Cause {
   }
 
   /** A producer snapshot of the holder shows the transaction as open. */
-  public record InSnapshot(VanishedTransaction transaction) implements ReplicaEvent.Deletion {
+  public record InSnapshot(VanishedTransaction transaction) implements WithoutRecords {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return removedAsAborted(replica, transaction.producerId(), transaction.firstOffset());
@@ -342,7 +341,7 @@ public final class MissedCommit implements Cause {
   }
 
   /** Nothing shows the transaction, but the gaps have room for one of these markers. */
-  record WithoutTrace(List<MissedEnd> commits) implements ReplicaEvent.Deletion {
+  public record WithoutTrace(List<MissedEnd> commits) implements ReplicaEvent.Deletion {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return new CauseWords(

@@ -59,7 +59,7 @@ import org.logdiff.analysis.report.Reading;
  * verdict: kafka1 not-ruled-out, kafka2 probably-wrong, kafka3 not-ruled-out
  * </pre>
  */
-final class OtherOutcome implements Cause {
+public final class OtherOutcome implements Cause {
   private final CauseEvidence evidence;
   private final PartitionContext context;
   private final PartitionTransactions transactions;
@@ -101,7 +101,8 @@ final class OtherOutcome implements Cause {
    * @param alternative the fault under the other outcome
    * @param assumed the outcomes that the other causes rest on
    */
-  record Event(Reading alternative, List<String> assumed) implements ReplicaEvent.WrongAssumption {
+  public record Event(Reading alternative, List<String> assumed)
+      implements ReplicaEvent.WrongAssumption {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return new CauseWords(

@@ -50,7 +50,7 @@ import org.logdiff.analysis.diagnosis.transaction.TransactionPart;
  * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
  * </pre>
  */
-final class SkippedMarker implements Cause {
+public final class SkippedMarker implements Cause {
   private final CauseEvidence evidence;
   private final LeaderlessTimes leaderless;
 
@@ -132,7 +132,7 @@ final class SkippedMarker implements Cause {
         .orElse(-1);
   }
 
-  record Event(boolean isCommit) implements ReplicaEvent.Loss {
+  public record Event(boolean isCommit) implements ReplicaEvent.Loss {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return new CauseWords(

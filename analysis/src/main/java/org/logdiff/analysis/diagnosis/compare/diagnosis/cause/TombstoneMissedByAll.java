@@ -36,7 +36,7 @@ import org.logdiff.analysis.report.LifeEvent;
  * verdict: kafka1 not-ruled-out, kafka2 in-doubt, kafka3 probably-wrong
  * </pre>
  */
-record TombstoneMissedByAll(CauseEvidence evidence) implements Cause {
+public record TombstoneMissedByAll(CauseEvidence evidence) implements Cause {
 
   @Override
   public void ifNoTombstoneFits(Inquiry inquiry, Tombstone.NoneFits none) {
@@ -50,7 +50,7 @@ record TombstoneMissedByAll(CauseEvidence evidence) implements Cause {
     }
   }
 
-  record Event() implements ReplicaEvent.Deletion {
+  public record Event() implements ReplicaEvent.Deletion {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return new CauseWords(

@@ -52,7 +52,7 @@ import org.logdiff.analysis.report.LifeEvent;
  * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
  * </pre>
  */
-record TruncatedAbort(CauseEvidence evidence) implements Cause {
+public record TruncatedAbort(CauseEvidence evidence) implements Cause {
   @Override
   public void ifTombstoneExists(Inquiry inquiry, Tombstone.Exists tombstone) throws IOException {
     Difference difference = inquiry.difference();
@@ -144,7 +144,7 @@ record TruncatedAbort(CauseEvidence evidence) implements Cause {
                 && !Boolean.TRUE.equals(loss.isCommit()));
   }
 
-  record Event() implements ReplicaEvent.WrongAssumption {
+  public record Event() implements ReplicaEvent.WrongAssumption {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return new CauseWords(

@@ -41,7 +41,7 @@ import org.logdiff.analysis.report.LifeEvent;
  * verdict: kafka1 not-ruled-out, kafka2 probably-wrong
  * </pre>
  */
-record TruncatedTombstone(CauseEvidence evidence) implements Cause {
+public record TruncatedTombstone(CauseEvidence evidence) implements Cause {
   @Override
   public void ifNoTombstoneFits(Inquiry inquiry, Tombstone.NoneFits none) throws IOException {
     Difference difference = inquiry.difference();
@@ -51,7 +51,7 @@ record TruncatedTombstone(CauseEvidence evidence) implements Cause {
     }
   }
 
-  record Event() implements ReplicaEvent.Deletion {
+  public record Event() implements ReplicaEvent.Deletion {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return new CauseWords(

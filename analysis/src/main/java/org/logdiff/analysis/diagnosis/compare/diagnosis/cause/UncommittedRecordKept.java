@@ -40,7 +40,7 @@ import org.logdiff.analysis.report.LifeEvent;
  * verdict: kafka1 not-ruled-out, kafka2 not-ruled-out, kafka3 not-ruled-out
  * </pre>
  */
-record UncommittedRecordKept(CauseEvidence evidence) implements Cause {
+public record UncommittedRecordKept(CauseEvidence evidence) implements Cause {
 
   @Override
   public void ifTombstoneFits(Inquiry inquiry, Tombstone.Fits tombstone) {
@@ -52,7 +52,7 @@ record UncommittedRecordKept(CauseEvidence evidence) implements Cause {
         .ifPresent(record -> inquiry.addForLosers(ORDINARY, new Event(record.offset())));
   }
 
-  record Event(long keptOffset) implements ReplicaEvent.Loss {
+  public record Event(long keptOffset) implements ReplicaEvent.Loss {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return new CauseWords(

@@ -53,7 +53,7 @@ import org.logdiff.format.index.AbortedTxn;
  * verdict: kafka1 not-ruled-out, kafka2 wrong, kafka3 wrong
  * </pre>
  */
-final class ValueRemovedAsAborted implements Cause {
+public final class ValueRemovedAsAborted implements Cause {
   private final CauseEvidence evidence;
   private final MissingMarkers markers;
   private final Map<Integer, Set<Long>> firstAbortedOffsets = new HashMap<>();
@@ -103,7 +103,7 @@ final class ValueRemovedAsAborted implements Cause {
         .collect(Collectors.toSet());
   }
 
-  record Event(TransactionPart part) implements ReplicaEvent.Loss {
+  public record Event(TransactionPart part) implements ReplicaEvent.Loss {
     @Override
     public CauseWords words(String replica, Difference difference, PartitionContext context) {
       return new CauseWords(

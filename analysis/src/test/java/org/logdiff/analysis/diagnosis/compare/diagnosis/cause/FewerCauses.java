@@ -6,11 +6,25 @@ import org.logdiff.analysis.diagnosis.compare.diagnosis.CauseEvidence;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Inquiry;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Tombstone;
 
-/** Stands in for {@link KnownCauses} in a logdiff that has never heard of a lost range. */
+/**
+ * Stands in for {@link KnownCauses} in a logdiff that lacks one cause, by default the lost range.
+ */
 public final class FewerCauses {
+  private static volatile String leftOut;
+
   private FewerCauses() {}
 
+  /** From now on, the cause with this class name is missing altogether. */
+  public static void leaveOut(String cause) {
+    leftOut = cause;
+  }
+
   public static List<Cause> all(CauseEvidence evidence) {
+    if (leftOut != null) {
+      return KnownCauses.all(evidence).stream()
+          .filter(cause -> !cause.getClass().getSimpleName().equals(leftOut))
+          .toList();
+    }
     return KnownCauses.all(evidence).stream()
         .map(cause -> cause instanceof LostRange range ? lastResortOf(range) : cause)
         .toList();

@@ -1,4 +1,4 @@
-package org.logdiff.analysis.report;
+package org.logdiff.analysis.diagnosis.assess;
 
 import java.time.Instant;
 import java.util.HashSet;
@@ -10,14 +10,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.logdiff.analysis.diagnosis.assess.Aliases;
-import org.logdiff.analysis.diagnosis.assess.EarlierFingerprints;
-import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
-import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
-import org.logdiff.analysis.diagnosis.assess.KindMeaning;
-import org.logdiff.analysis.diagnosis.assess.KindTable;
-import org.logdiff.analysis.diagnosis.assess.Lack;
-import org.logdiff.analysis.diagnosis.assess.MissedKinds;
+import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.TimelineEntry;
 
 /**
  * What one cause has done in a partition: findings of one kind on one replica, from one absence,

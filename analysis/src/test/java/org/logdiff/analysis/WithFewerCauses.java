@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.compare.PartitionComparison;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.FewerCauses;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.KnownCauses;
@@ -14,21 +15,27 @@ import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.KnownCauses;
  * Loads a second copy of logdiff's classes, in which the comparison calls {@link FewerCauses}
  * instead of {@link KnownCauses}. So the product needs no switch, and other tests are not touched.
  */
-final class WithoutLostRange extends ClassLoader {
-  private WithoutLostRange() {
-    super(WithoutLostRange.class.getClassLoader());
+public final class WithFewerCauses extends ClassLoader {
+  public WithFewerCauses() {
+    super(WithFewerCauses.class.getClassLoader());
   }
 
-  /** As {@link TwoFaultsCampaign#violationsOf}. */
+  /** As {@link TwoFaultsCampaign#violationsOf}, in a logdiff that knows no lost range. */
   static List<String> violationsOf(long first, long count, boolean prints) {
+    return new WithFewerCauses()
+        .call(TwoFaultsCampaign.class, "violationsOf", first, count, prints);
+  }
+
+  /** Calls a static method that returns a list of strings, in the second copy of its class. */
+  public List<String> call(Class<?> owner, String name, Object... arguments) {
     try {
-      Method campaign =
-          new WithoutLostRange()
-              .loadClass(TwoFaultsCampaign.class.getName())
-              .getDeclaredMethod("violationsOf", long.class, long.class, boolean.class);
-      campaign.setAccessible(true);
-      return ((List<?>) campaign.invoke(null, first, count, prints))
-          .stream().map(String.class::cast).toList();
+      Method method =
+          Stream.of(loadClass(owner.getName()).getDeclaredMethods())
+              .filter(each -> each.getName().equals(name))
+              .findAny()
+              .orElseThrow();
+      method.setAccessible(true);
+      return ((List<?>) method.invoke(null, arguments)).stream().map(String.class::cast).toList();
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
