@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.logdiff.cli.OldCluster.assertSays;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -22,6 +20,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** One incident has one account, which fits a screen and whose numbers add up. */
 class IncidentAccountTest {
@@ -74,7 +74,7 @@ class IncidentAccountTest {
         screenThatAddsUp(oneOutage(), 7, 24, ONLY_LEADERS_ARE_READ),
         "Consumers are stuck now in carts-0, and probably affected in 2 more.",
         "Broker 2 differs from brokers 1 and 3, which agree with each other.",
-        "It lacks 3 transaction markers, such as one of producer 1001 in carts-0",
+        "It lacks 3 transaction markers, such as the COMMIT marker of producer 1001 in carts-0",
         "1 different value");
   }
 
@@ -147,12 +147,13 @@ class IncidentAccountTest {
     SlimRuns.run("samples/captured/lost-tombstone", "--report", page, "--incident", document);
     JsonNode incident = new ObjectMapper().readTree(document.toFile());
 
-    assertEquals("keys-back", incident.at("/effects/0/effect").asText());
-    assertEquals("billing", incident.at("/effects/0/groups/0/group").asText());
-    assertEquals("Broker 2 leaves the ISR.", incident.at("/timeline/0/summary").asText());
+    assertEquals("keys-back", incident.at("/effects/0/effect").asString());
+    assertEquals("billing", incident.at("/effects/0/groups/0/group").asString());
+    assertEquals("Broker 2 leaves the ISR.", incident.at("/timeline/0/summary").asString());
     // The sample's outage lasts from 21:41:21 to 21:41:27.
     assertEquals(6_000, incident.at("/causes/0/outageMs").asLong(), 1_000);
-    for (String text : List.of(incident.at("/causes/0/summary").asText(), Files.readString(page))) {
+    for (String text :
+        List.of(incident.at("/causes/0/summary").asString(), Files.readString(page))) {
       assertSays(text, "out of the ISR for ", "delete.retention.ms", "(set for the topic) in foo");
     }
   }

@@ -25,6 +25,7 @@ import org.logdiff.analysis.report.RiskReport;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.TextLength;
 import org.logdiff.cli.output.text.Causes;
+import org.logdiff.cli.output.text.LossOutlook;
 import org.logdiff.cli.output.text.NotExaminedLines;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
@@ -260,9 +261,8 @@ final class RiskSummary {
                 ? ". If the others compact "
                     + (all.size() == 1 ? "it" : "them")
                     + " away first, it "
-                    + (tombstones > 0
-                        ? "keeps deleted keys for good."
-                        : "never learns how the transaction ended.")
+                    + LossOutlook.withoutCatchingUp(tombstones > 0, tombstones < all.size())
+                    + "."
                 : ", which another replica still has. Once that replica compacts "
                     + (all.size() == 1 ? "it" : "them")
                     + " away, the proof is gone."),

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.cli.compare.summary.Loss;
 import org.logdiff.cli.compare.summary.LossSheet;
 import org.logdiff.cli.console.Paint;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.FindingSection;
 import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.Loss;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.PlacedFinding;
 

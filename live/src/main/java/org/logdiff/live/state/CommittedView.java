@@ -19,7 +19,10 @@ import org.logdiff.format.layout.PartitionDirectory;
 import org.logdiff.format.layout.SegmentFiles;
 import org.logdiff.live.state.Symptoms.Transaction;
 
-/** What one replica's committed records say about some keys, and how some transactions end. */
+/**
+ * What one replica's committed records say about some keys, and how some transactions end. It keeps
+ * no producer state: only the pending records of those keys, and only the transactions asked for.
+ */
 final class CommittedView {
   /** The last committed record of a key. */
   record Last(long offset, boolean hasValue) {}

@@ -27,6 +27,9 @@ import org.logdiff.format.snapshot.ProducerEntry;
 /**
  * How each transaction of a log has ended, by its markers. Where a marker may have been lost,
  * {@link LostMarkers} decides.
+ *
+ * <p>A broker's {@code ProducerReplay} has one open transaction for each producer. This class has
+ * several runs of data, because a lost marker can lie between any two of them.
  */
 public final class LogOutcomes {
   /** Of producers between their transactions, those that wrote last. The others prove less. */

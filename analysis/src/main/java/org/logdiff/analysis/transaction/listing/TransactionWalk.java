@@ -29,6 +29,10 @@ import org.logdiff.format.snapshot.ProducerEntry;
  * Puts the transactions of one replica together, batch by batch, as a broker replays them. Keeps
  * one entry for each transaction that is open at the time, and the last marker of each producer
  * that has one open at the end; what has ended is handed on at once.
+ *
+ * <p>The {@link TransactionPass} has a map of its own, because it follows the broker's producer
+ * state: a transaction that a snapshot shows as open stays open at a marker below that snapshot. A
+ * listing follows the log, and shows each marker with the data before it.
  */
 final class TransactionWalk implements ReplicaView.SpanVisitor {
   /** More places of damage than anybody reads. The rest is counted. */

@@ -13,7 +13,6 @@ import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.Picture;
 import org.logdiff.analysis.report.Reading;
 import org.logdiff.analysis.report.Step;
-import org.logdiff.cli.compare.summary.Loss;
 import org.logdiff.cli.compare.summary.LossSheet;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.output.html.HtmlWriter;
@@ -21,6 +20,7 @@ import org.logdiff.cli.output.text.EffectLines;
 import org.logdiff.cli.output.text.FindingWords;
 import org.logdiff.cli.output.text.IndexTable;
 import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.Loss;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.evidence.words.Times;
-import org.logdiff.analysis.report.FindingGroup;
-import org.logdiff.cli.compare.summary.Loss;
-import org.logdiff.cli.compare.summary.LossWords;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.Loss;
+import org.logdiff.cli.output.text.LossWords;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Present;
 
@@ -38,7 +38,8 @@ record LossFactsJson(
 
   record PeriodJson(String from, String until) {
     static PeriodJson of(LossDetail.Period period) {
-      return new PeriodJson(Times.of(period.fromMs()), Times.of(period.untilMs()));
+      return new PeriodJson(
+          /* from= */ Times.of(period.fromMs()), /* until= */ Times.of(period.untilMs()));
     }
   }
 
@@ -55,11 +56,11 @@ record LossFactsJson(
       String affectedNow, String effect, String leaderSince, String firstLeaderAt, String asOf) {
     static ConsumersJson of(Loss loss) {
       return new ConsumersJson(
-          LossFactsJson.affectedNow(loss.present()),
-          new LossWords(loss, null).effect(),
-          loss.leaderSinceMs().map(Times::of).orElse(null),
-          loss.firstLedMs().map(Times::of).orElse(null),
-          Optional.ofNullable(loss.placement().asOfMs()).map(Times::of).orElse(null));
+          /* affectedNow= */ LossFactsJson.affectedNow(loss.present()),
+          /* effect= */ new LossWords(loss, null).effect(),
+          /* leaderSince= */ loss.leaderSinceMs().map(Times::of).orElse(null),
+          /* firstLeaderAt= */ loss.firstLedMs().map(Times::of).orElse(null),
+          /* asOf= */ Optional.ofNullable(loss.placement().asOfMs()).map(Times::of).orElse(null));
     }
   }
 
@@ -76,34 +77,35 @@ record LossFactsJson(
   private static LossFactsJson of(Loss loss, KeyDisclosure keys) {
     LossDetail.Keys lost = loss.keys();
     return new LossFactsJson(
-        loss.kind() == Lack.ANY_MARKER ? "marker" : Names.of(loss.kind()),
-        loss.isKindInDoubt() || loss.mayBeLostSegment(),
+        /* type= */ loss.kind() == Lack.ANY_MARKER ? "marker" : Names.of(loss.kind()),
+        /* typeInDoubt= */ loss.isKindInDoubt() || loss.mayBeLostSegment(),
         loss.isProducerInDoubt(),
         loss.count(),
-        loss.brokerId().orElse(null),
-        Names.of(loss.certainty()),
-        loss.offsets()
+        /* brokerId= */ loss.brokerId().orElse(null),
+        /* certainty= */ Names.of(loss.certainty()),
+        /* offsets= */ loss.offsets()
             .filter(any -> loss.replica() != null)
             .map(offsets -> Names.of(offsets.span()))
             .orElse(null),
-        loss.transactionalId().orElse(null),
-        lost.count(),
-        lost.isCountExact(),
-        lost.examples().stream()
+        /* transactionalId= */ loss.transactionalId().orElse(null),
+        /* keyCount= */ lost.count(),
+        /* keyCountExact= */ lost.isCountExact(),
+        /* exampleKeys= */ lost.examples().stream()
             .map(key -> KeyJson.of(keys.inPartition(loss.partition(), key), keys))
             .toList(),
-        loss.written().bound().map(PeriodJson::of).orElse(null),
-        loss.decided().map(PeriodJson::of).orElse(null),
-        ConsumersJson.of(loss),
-        loss.removedValues()
+        /* written= */ loss.written().bound().map(PeriodJson::of).orElse(null),
+        /* decided= */ loss.decided().map(PeriodJson::of).orElse(null),
+        /* consumers= */ ConsumersJson.of(loss),
+        /* removedValues= */ loss.removedValues()
             .map(values ->
                 new RemovedJson(
                     values.count(),
                     values.isCountExact(),
-                    values.isProven() ? "proven" : "probable"))
+                    /* certainty= */ values.isProven() ? "proven" : "probable"))
             .orElse(null),
-        loss.indexEntries().stream()
-            .map(entry -> new IndexEntryJson(entry.replica(), Names.of(entry.aborted())))
+        /* txnIndex= */ loss.indexEntries().stream()
+            .map(entry ->
+                new IndexEntryJson(entry.replica(), /* offsets= */ Names.of(entry.aborted())))
             .toList());
   }
 }

@@ -18,22 +18,22 @@ import org.logdiff.analysis.diagnosis.assess.Aliases;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.EachMarker;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KeyListDigest;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.TimelineEntry;
-import org.logdiff.cli.compare.summary.Loss;
 import org.logdiff.cli.output.json.BrokerName;
 import org.logdiff.cli.output.json.KeyJson;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.text.Causes;
+import org.logdiff.cli.output.text.Loss;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.Bytes;
 
@@ -76,9 +76,11 @@ record LossJson(
   record OutageJson(String from, String until, boolean onlyPossibleOutage) {
     static OutageJson of(TimelineEntry absence, boolean isOnlyOne) {
       return new OutageJson(
-          Instant.ofEpochMilli(absence.fromMs()).toString(),
-          absence.untilMs() == null ? null : Instant.ofEpochMilli(absence.untilMs()).toString(),
-          isOnlyOne);
+          /* from= */ Instant.ofEpochMilli(absence.fromMs()).toString(),
+          /* until= */ absence.untilMs() == null
+              ? null
+              : Instant.ofEpochMilli(absence.untilMs()).toString(),
+          /* onlyPossibleOutage= */ isOnlyOne);
     }
   }
 
@@ -88,12 +90,14 @@ record LossJson(
       KeyJson key, List<String> reasoning, List<String> assumptions, List<PlaceJson> exhibits) {
     static ExampleJson of(Finding finding, KeyDisclosure keys) {
       return new ExampleJson(
-          KeyJson.of(finding.key(), keys),
-          finding.reasoning().stream()
+          /* key= */ KeyJson.of(finding.key(), keys),
+          /* reasoning= */ finding.reasoning().stream()
               .map(step -> step.statement() + " [" + Names.of(step.confidence()) + "]")
               .toList(),
           finding.assumptions(),
-          finding.exhibits().stream().map(each -> PlaceJson.of(each, keys)).toList());
+          /* exhibits= */ finding.exhibits().stream()
+              .map(each -> PlaceJson.of(each, keys))
+              .toList());
     }
   }
 
@@ -111,7 +115,7 @@ record LossJson(
           exhibit.position(),
           exhibit.length(),
           exhibit.shows(),
-          exhibit.content() == null || !keys.showsHashOf(exhibit)
+          /* sha256= */ exhibit.content() == null || !keys.showsHashOf(exhibit)
               ? null
               : exhibit.content().sha256());
     }
@@ -164,46 +168,51 @@ record LossJson(
     return new LossJson(
         report.partition(),
         first.kind().id(),
-        Names.of(first.severity()),
+        /* severity= */ Names.of(first.severity()),
         group.fingerprint(),
-        lasting.equals(group.fingerprint()) ? null : lasting,
+        /* lastingFingerprint= */ lasting.equals(group.fingerprint()) ? null : lasting,
         group.summary(),
-        LossFactsJson.of(group, assessment, disclosure).orElse(null),
+        /* facts= */ LossFactsJson.of(group, assessment, disclosure).orElse(null),
         group.count(),
         first.replica(),
-        assessment.names(ReplicaState.WRONG),
-        assessment.names(ReplicaState.PROBABLY_WRONG),
-        assessment.correctNames(),
+        /* wrong= */ assessment.names(ReplicaState.WRONG),
+        /* probablyWrong= */ assessment.names(ReplicaState.PROBABLY_WRONG),
+        /* correct= */ assessment.correctNames(),
         assessment.onlyMostLikely(),
-        Names.of(
+        /* confidence= */ Names.of(
             findings.stream()
                 .map(Finding::confidence)
                 .max(Comparator.naturalOrder())
                 .orElseThrow()),
-        Names.of(FindingCertainty.of(findings)),
-        MarkerJson.of(findings),
-        otherCauses(first),
-        first.timeline().stream()
+        /* certainty= */ Names.of(FindingCertainty.of(findings)),
+        /* marker= */ MarkerJson.of(findings),
+        /* otherCauses= */ otherCauses(first),
+        /* outages= */ first.timeline().stream()
             .filter(TimelineEntry::isAbsence)
             .map(absence ->
                 OutageJson.of(absence, findings.stream().allMatch(LossDetail::hasOnlyOneOutage)))
             .toList(),
-        loss.offsets().map(offsets -> Names.of(offsets.span())).orElse(null),
-        loss.likeliestOffsets().map(Names::of).orElse(null),
-        EachMarker.in(findings).stream()
+        /* offsets= */ loss.offsets().map(offsets -> Names.of(offsets.span())).orElse(null),
+        /* likeliestOffsets= */ loss.likeliestOffsets().map(Names::of).orElse(null),
+        /* producerIds= */ EachMarker.in(findings).stream()
             .map(Finding::producerId)
             .filter(Objects::nonNull)
             .distinct()
             .toList(),
-        EachMarker.in(findings).stream()
+        /* transactionalIds= */ EachMarker.in(findings).stream()
             .map(each -> each.detail().loss().transactionalId())
             .filter(Objects::nonNull)
             .distinct()
             .toList(),
-        keys.map(LossDetail.Keys::count).orElse(null),
-        keys.map(LossDetail.Keys::digest).map(disclosure::digestOfKeysOrNull).orElse(null),
-        groups(findings, report.background().readers()),
-        findings.stream().limit(examples).map(each -> ExampleJson.of(each, disclosure)).toList());
+        /* keys= */ keys.map(LossDetail.Keys::count).orElse(null),
+        /* keysDigest= */ keys.map(LossDetail.Keys::digest)
+            .map(disclosure::digestOfKeysOrNull)
+            .orElse(null),
+        /* groups= */ groups(findings, report.background().readers()),
+        /* examples= */ findings.stream()
+            .limit(examples)
+            .map(each -> ExampleJson.of(each, disclosure))
+            .toList());
   }
 
   private static List<String> otherCauses(Finding finding) {
@@ -246,7 +255,8 @@ record LossJson(
             .filter(reader ->
                 !Collections.disjoint(fingerprints, reader.fingerprints())
                     && named.add(reader.group()))
-            .map(reader -> new GroupJson(reader.group(), Names.hyphenated(reader.standing())))
+            .map(reader ->
+                new GroupJson(reader.group(), /* standing= */ Names.hyphenated(reader.standing())))
             .toList();
   }
 }

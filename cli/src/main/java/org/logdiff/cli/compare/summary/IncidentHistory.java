@@ -51,10 +51,11 @@ public final class IncidentHistory {
       OutageTimes.of(findings(losses))
           .map(times ->
               Words.capital(broker)
-                  + (times.startsWith("since") ? " has been" : " was")
+                  + " "
+                  + times.verb()
                   + " out of the ISR "
                   + outageMs.map(ms -> "for " + Figures.duration(ms) + ", ").orElse("")
-                  + times
+                  + times.words()
                   + ". Meanwhile the other replicas can remove a tombstone or a marker once"
                   + " delete.retention.ms has passed. "
                   + retention(losses))

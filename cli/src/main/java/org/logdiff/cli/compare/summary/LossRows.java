@@ -13,6 +13,8 @@ import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.cli.output.text.Causes;
 import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.Loss;
+import org.logdiff.cli.output.text.LossWords;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Room;
 import org.logdiff.cli.output.text.Symptom;

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.logdiff.cli.compare.summary.PartitionSummary.Fact;
 import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.Loss;
+import org.logdiff.cli.output.text.LossWords;
 import org.logdiff.cli.output.text.OutageTimes;
 
 /**
@@ -20,7 +22,7 @@ public final class LossSheet {
     words.revealedKeys().ifPresent(names -> facts.add(new Fact("Keys", names)));
     facts.add(new Fact("Status", words.present()));
     OutageTimes.of(loss.all().toList())
-        .map(times -> new Fact("Out of the ISR", times))
+        .map(times -> new Fact("Out of the ISR", times.words()))
         .or(() -> loss.written().inWords().map(times -> new Fact("Written", times)))
         .ifPresent(facts::add);
     loss.howSure().ifPresent(sure -> facts.add(new Fact("How sure", sure)));

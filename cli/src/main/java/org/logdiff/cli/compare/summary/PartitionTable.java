@@ -16,6 +16,7 @@ import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.Severity;
+import org.logdiff.cli.output.text.Loss;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Present;
 import org.logdiff.cli.output.text.RemovedValues;

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.output.text.Loss;
+import org.logdiff.cli.output.text.LossWords;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 
@@ -36,6 +38,8 @@ final class PastHarm {
             .distinct()
             .toList();
     return read
+        + " "
+        + first.replica()
         + " "
         + LossWords.led(
             first,

@@ -13,13 +13,13 @@ import org.logdiff.analysis.command.key.KeyCause;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
+import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.inspect.Explained;
 import org.logdiff.analysis.report.Finding;
-import org.logdiff.analysis.report.FindingGroup;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
 import org.logdiff.analysis.report.OffsetRange;
@@ -30,7 +30,9 @@ import org.logdiff.cli.key.history.KeyHistory;
 import org.logdiff.cli.output.json.Names;
 import org.logdiff.cli.output.key.KeyArgument;
 import org.logdiff.cli.output.key.KeyDisclosure;
+import org.logdiff.cli.output.text.CorrectReplicas;
 import org.logdiff.cli.output.text.OutcomeWords;
+import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.privacy.Shown;
@@ -315,21 +317,20 @@ public final class ComparisonWords {
       }
     }
     if (!wrong.isEmpty()) {
-      List<String> correct = partition.correctNames();
+      CorrectReplicas correct = CorrectReplicas.in(List.of(partition));
       answer.detail(
           "The comparison of "
               + Shown.partition(history.partition())
               + (partition.onlyMostLikely().stream().anyMatch(wrong::contains)
                   ? " suggests that "
                   : " shows that ")
-              + are(wrong)
+              + Phrases.are(wrong)
               + " wrong"
-              + (correct.isEmpty()
-                  ? ""
-                  : (partition.isCorrectOnlyMostLikely() ? ", and most likely " : ", and ")
-                      + are(correct)
-                      + " correct")
-              + ".");
+              + (correct.exist()
+                  ? (correct.isAssumed() ? ", and most likely " : ", and ") + correct.clause()
+                  : "")
+              + "."
+              + correct.lackOfProof());
     }
     // Other advice may rest on a record that the wrong replica alone takes for committed.
     adviseOnlyPlan(answer, history.partition());
@@ -360,10 +361,6 @@ public final class ComparisonWords {
             + " has the finding "
             + finding.kind().id()
             + " for this key, and for many others";
-  }
-
-  private static String are(List<String> brokers) {
-    return Words.and(brokers) + (brokers.size() == 1 ? " is" : " are");
   }
 
   private static boolean concerns(Finding finding, KeyHistory history) {

@@ -37,7 +37,7 @@ public final class IncidentAccount {
   private IncidentAccount(Map<Assessment, List<PlacedFinding>> taken) {
     partitions = taken.values().stream().map(PartitionDifference::of).toList();
 
-    cause = new IncidentCause(partitions, this::subject);
+    cause = new IncidentCause(partitions, this::isOnlyBroker);
   }
 
   static Optional<IncidentAccount> of(List<CauseParagraph> causes, Room room) {
@@ -174,7 +174,7 @@ public final class IncidentAccount {
             ? List.of() // the count of the losses is the only one
             : room == Room.LEAST && sumsUpPartitions()
                 ? keysInShort()
-                : new DifferingKeyLines(partitions, this::subject)
+                : new DifferingKeyLines(partitions, cause::subject)
                     .sentences(
                         room.isTight() ? 1 : MOST_KEY_LINES, sumsUpPartitions() || namesPartitions);
     List<String> points = new ArrayList<>(isBelowRows ? List.of() : cause.provenMarkers());
@@ -224,10 +224,8 @@ public final class IncidentAccount {
   }
 
   /** The list below {@link #whoDiffers} does not repeat the name of the only such broker. */
-  private String subject(List<String> names) {
-    return sumsUpPartitions() && names.size() == 1 && names.equals(brokers())
-        ? "It"
-        : Phrases.brokers(names);
+  private boolean isOnlyBroker(List<String> names) {
+    return sumsUpPartitions() && names.size() == 1 && names.equals(brokers());
   }
 
   private String whoDiffers() {

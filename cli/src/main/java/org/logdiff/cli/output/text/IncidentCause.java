@@ -1,17 +1,15 @@
 package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.DifferingValues;
 import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.KindTable;
-import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.diagnosis.assess.ReplicaStates;
 import org.logdiff.analysis.diagnosis.assess.TooFewOffsets;
@@ -24,11 +22,29 @@ import org.logdiff.analysis.report.Reading;
 /**
  * Why the replicas of an {@link IncidentAccount} differ, and how far the files prove that.
  *
- * @param subject names some brokers at the beginning of a sentence
+ * @param isOnlyBroker whether the sentence before has named just these brokers
  */
-record IncidentCause(List<PartitionDifference> partitions, Function<List<String>, String> subject) {
-  private static final String WITH_SEGMENT = "with a segment file";
+record IncidentCause(List<PartitionDifference> partitions, Predicate<List<String>> isOnlyBroker) {
   private static final int MOST_BROKERS = 3;
+
+  /** How the other replicas may have lost values instead. */
+  private enum Way {
+    LOST_SEGMENT("with a segment file"),
+    MARKER_LOST_ON_ALL("through a transaction marker that all replicas had lost"),
+    UNCLEAN_ELECTION("in an unclean leader election"),
+    MISSED_MARKER("by missing a transaction marker");
+
+    private final String words;
+
+    Way(String words) {
+      this.words = words;
+    }
+  }
+
+  /** Names some brokers at the beginning of a sentence. */
+  String subject(List<String> brokers) {
+    return isOnlyBroker.test(brokers) ? "It" : Phrases.brokers(brokers);
+  }
 
   boolean isProven() {
     return PlacedFinding.areProven(findings());
@@ -63,7 +79,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
         .map(values -> {
           List<String> brokers = PlacedFinding.replicas(values.findings());
           List<String> where = PlacedFinding.partitions(values.findings());
-          return (subject.apply(brokers).equals("It")
+          return (isOnlyBroker.test(brokers)
                   ? "Its cleaner has "
                   : "Compaction on " + Phrases.brokers(brokers) + " has ")
               + values.inWords()
@@ -86,23 +102,20 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
             .findFirst()
             .orElse(lacked.get(0));
     long count = PlacedFinding.count(lacked);
-    Long producerId = example.finding().producerId();
-    return subject.apply(brokers)
-        + (brokers.size() == 1 ? " lacks " : " lack ")
-        + (MissedRecords.areUnlistedAmong(lacked) ? "at least " : "")
-        + (count == 1 ? "a transaction marker" : count + " transaction markers, such as one")
-        + (producerId == null ? "" : " of producer " + producerId)
-        + " in "
-        + example.partition()
-        + LossDetail.Offsets.possibleFor(example.finding())
-            .map(LossDetail.Offsets::span)
-            .map(at ->
-                at.count() == 1
-                    ? ", at offset " + at.first()
-                    : ", within offsets " + at.first() + "-" + at.last())
-            .orElse("")
-        + OutcomeWords.decision(example.finding())
-        + ".";
+    String marker =
+        new LossWords(Loss.ofOnly(example).orElseThrow(), null).missingIn(example.partition());
+    boolean areAll = !PlacedFinding.areUnlistedAmong(lacked);
+    return "%s %s %s."
+        .formatted(
+            subject(brokers),
+            brokers.size() == 1 ? "lacks" : "lack",
+            count == 1 && areAll
+                ? marker
+                : "%s%s, such as %s"
+                    .formatted(
+                        areAll ? "" : "at least ",
+                        Figures.count(count, "transaction marker"),
+                        marker));
   }
 
   /** The rest of the cause, in sentences that state a doubt only once. */
@@ -113,7 +126,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     List<String> sentences = new ArrayList<>();
     if (!proven.isEmpty() && !isBelowRows) {
       sentences.add(
-          subject.apply(PlacedFinding.replicas(proven))
+          subject(PlacedFinding.replicas(proven))
               + (isProven()
                       && proven.stream()
                           .map(PlacedFinding::finding)
@@ -144,7 +157,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     long count = PlacedFinding.count(losses);
     List<String> where = PlacedFinding.partitions(losses);
     boolean isInSome = !isProven() && where.size() < partitions.size();
-    return (MissedRecords.areUnlistedAmong(losses) ? "at least " : "")
+    return (PlacedFinding.areUnlistedAmong(losses) ? "at least " : "")
         + (!isProven() && !isInSome
             ? count + " of their tombstones" + (areTombstones ? "" : " or markers")
             : areTombstones
@@ -175,7 +188,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
     String how =
         room == Room.AMPLE
             ? " " + rivals(open)
-            : rivals(open).contains(WITH_SEGMENT) ? " " + WITH_SEGMENT : "";
+            : ways(open).contains(Way.LOST_SEGMENT) ? " " + Way.LOST_SEGMENT.words : "";
     if (probable.isEmpty()) {
       long keys =
           partitions.stream().mapToLong(each -> DifferingValues.count(each.partition())).sum();
@@ -195,9 +208,7 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
         PlacedFinding.partitions(open.stream().filter(each -> !each.isLoss()).toList());
     return (isAnyProven
             ? "More are probably missing"
-            : subject.apply(PlacedFinding.replicas(probable))
-                + " probably missed "
-                + kinds(probable))
+            : subject(PlacedFinding.replicas(probable)) + " probably missed " + kinds(probable))
         + (undecided.isEmpty()
             ? (isAnyProven ? "." : ", but the files do not prove that.")
             : ", but in " + oneOrCount(undecided) + " either side may be wrong.");
@@ -239,31 +250,36 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
   }
 
   private static String rivals(List<PlacedFinding> findings) {
-    List<String> ways =
-        findings.stream()
-            .map(PlacedFinding::finding)
-            .flatMap(each ->
-                each.readings().stream()
-                    .filter(cause ->
-                        cause.replica() != null && !cause.replica().equals(each.replica())))
-            .flatMap(cause -> way(cause).stream())
-            .distinct()
-            .sorted(Comparator.reverseOrder())
-            .toList();
-    return ways.isEmpty() ? "in a way that the files do not show" : String.join(", or ", ways);
+    return ways(findings).stream()
+        .map(way -> way.words)
+        .reduce((one, other) -> one + ", or " + other)
+        .orElse("in a way that the files do not show");
   }
 
-  private static Optional<String> way(Reading cause) {
+  private static List<Way> ways(List<PlacedFinding> findings) {
+    return findings.stream()
+        .map(PlacedFinding::finding)
+        .flatMap(each ->
+            each.readings().stream()
+                .filter(
+                    cause -> cause.replica() != null && !cause.replica().equals(each.replica())))
+        .flatMap(cause -> way(cause).stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static Optional<Way> way(Reading cause) {
     if (cause.faults().stream().anyMatch(fault -> fault.event() == LifeEvent.LOST_SEGMENT)) {
-      return Optional.of(WITH_SEGMENT);
+      return Optional.of(Way.LOST_SEGMENT);
     }
     if (cause.faults().stream().anyMatch(fault -> fault.event() == LifeEvent.TAIL_CUT_OFF)) {
-      return Optional.of("in an unclean leader election");
+      return Optional.of(Way.UNCLEAN_ELECTION);
     }
     if (cause.faults().stream().anyMatch(fault -> fault.event() == LifeEvent.NO_LEADER)) {
-      return Optional.of("through a transaction marker that all replicas had lost");
+      return Optional.of(Way.MARKER_LOST_ON_ALL);
     }
-    return Optional.of("by missing a transaction marker")
+    return Optional.of(Way.MISSED_MARKER)
         .filter(any -> KindTable.of(cause.kind()).lack().isMarker());
   }
 
@@ -280,10 +296,9 @@ record IncidentCause(List<PartitionDifference> partitions, Function<List<String>
             byBroker.stream()
                 .filter(each -> !areOutagesNamed || each.outages().isEmpty())
                 .map(MissedRecords::outageInShort),
-            new MissedRecords(losses())
-                    .leadersAsOfMs()
-                    .map(ms -> "The evidence is from " + Times.readable(ms) + ".")
-                    .stream())
+            LeaderFact.asOfMs(losses())
+                .map(ms -> "The evidence is from " + Times.readable(ms) + ".")
+                .stream())
         .reduce((one, other) -> one + " " + other);
   }
 

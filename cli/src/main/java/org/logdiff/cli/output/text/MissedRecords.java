@@ -2,45 +2,32 @@ package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.logdiff.analysis.diagnosis.assess.AssessedReplica;
 import org.logdiff.analysis.diagnosis.assess.Assessment;
-import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
-import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
-import org.logdiff.analysis.diagnosis.assess.KindTable;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
-import org.logdiff.analysis.evidence.replica.BrokerCopy;
 import org.logdiff.analysis.evidence.words.Figures;
-import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.evidence.words.Words;
-import org.logdiff.analysis.report.Fault;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
-import org.logdiff.analysis.report.LifeEvent;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.output.text.Summary.Paragraph;
 
-/** The tombstones and transaction markers that one broker missed, or is about to miss. */
+/**
+ * The tombstones and transaction markers that one broker missed, or is about to miss. It chooses
+ * among the facts of {@link LossOutlook}, {@link CorrectReplicas}, {@link LossOrigin}, {@link
+ * LeaderFact} and {@link SymptomLines}, which have the sentences.
+ */
 final class MissedRecords implements CauseParagraph {
-  private static final String MOST_LIKELY = "Most likely, ";
-
   private static final String ANY_MARKER_NAME = "transaction marker";
 
-  private static final int SYMPTOMS_SHOWN = 3;
   private static final int BROKERS_SHOWN = 3;
 
   private final List<PlacedFinding> findings;
@@ -116,7 +103,7 @@ final class MissedRecords implements CauseParagraph {
 
   @Override
   public Optional<String> consequence() {
-    return consequence(broker);
+    return Optional.of(outlook(false).sentence(broker));
   }
 
   /**
@@ -124,15 +111,16 @@ final class MissedRecords implements CauseParagraph {
    * would otherwise name this broker as the only one.
    */
   String otherBrokers(List<CauseParagraph> causes) {
-    if (consequence("").equals(consequence())) {
-      return ""; // it names no broker
+    LossOutlook outlook = outlook(false);
+    if (!outlook.namesBroker()) {
+      return "";
     }
     List<String> alike =
         causes.stream()
             .filter(MissedRecords.class::isInstance)
             .map(MissedRecords.class::cast)
             .filter(other -> !other.broker.equals(broker))
-            .filter(other -> other.consequence(broker).equals(consequence()))
+            .filter(other -> other.outlook(false).equals(outlook))
             .map(other -> other.broker)
             .distinct()
             .sorted()
@@ -143,11 +131,12 @@ final class MissedRecords implements CauseParagraph {
                 ? ""
                 : " The same applies to " + Words.some(alike, BROKERS_SHOWN) + ".");
     List<Assessment> all =
-        assessmentsOf(causes.stream().flatMap(cause -> cause.findings().stream()).toList());
+        PlacedFinding.assessments(
+            causes.stream().flatMap(cause -> cause.findings().stream()).toList());
     List<String> named = new ArrayList<>(alike);
     named.add(broker);
     for (ReplicaState state : List.of(ReplicaState.WRONG, ReplicaState.PROBABLY_WRONG)) {
-      List<String> names = names(all, state);
+      List<String> names = new ArrayList<>(CorrectReplicas.names(all, state));
       names.removeAll(named);
       named.addAll(names);
       if (!names.isEmpty()) {
@@ -155,7 +144,7 @@ final class MissedRecords implements CauseParagraph {
             " %s%s %s too."
                 .formatted(
                     Words.some(names, BROKERS_SHOWN),
-                    are(names),
+                    names.size() == 1 ? " is" : " are",
                     state == ReplicaState.WRONG ? "wrong" : "probably wrong"));
       }
     }
@@ -164,86 +153,15 @@ final class MissedRecords implements CauseParagraph {
 
   /** For a first line that also speaks for other findings, of which one may be served now. */
   Optional<String> consequenceAmong(List<PlacedFinding> all) {
-    return consequence(
-        broker,
+    boolean mayLeaderLackRecords =
         all.stream()
-            .anyMatch(each ->
-                each.finding().kind() == FindingKind.UNEXPLAINED_LOSS && each.isOnLeader()));
+            .anyMatch(
+                each -> each.finding().kind() == FindingKind.UNEXPLAINED_LOSS && each.isOnLeader());
+    return Optional.of(outlook(mayLeaderLackRecords).sentence(broker));
   }
 
-  private Optional<String> consequence(String broker) {
-    return consequence(broker, false);
-  }
-
-  private Optional<String> consequence(String broker, boolean mayLeaderLackRecords) {
-    String probably = isOnlyProbable ? "probably " : "";
-    if (meaning != KindMeaning.MISSED) {
-      return Optional.of(
-          broker
-              + (meaning == KindMeaning.AT_RISK ? " may " : " will " + probably)
-              + "diverge if it rejoins as it is.");
-    }
-    PlacedFinding gravest = findings.get(0);
-    Symptom symptom = Symptom.of(gravest);
-    if (symptom == Symptom.NONE_SEEN) {
-      return Optional.of(broker + " " + probably + "lacks a transaction marker.");
-    }
-    boolean isConditional = isOnlyProbable && gravest.isEffectOnlyProbable();
-    if (gravest.isReadAsFollower() == FollowerReads.Answer.YES) {
-      return Optional.of(
-          Present.of(gravest).words()
-              + FollowerLines.rack(gravest).map(" in rack "::concat).orElse("")
-              + ", where "
-              + broker
-              + " is read as a follower"
-              + ": "
-              + symptom.words()
-              + ".");
-    }
-    if (gravest.isReadAsFollower() == FollowerReads.Answer.UNKNOWN && isLeaderKnown(gravest)) {
-      return Optional.of(
-          (isConditional
-                  ? broker + " is probably wrong. If it is wrong, and"
-                  : "Possibly happening now: if " + broker)
-              + " is read as a follower (client.rack) or becomes the leader, "
-              + symptom.words()
-              + ".");
-    }
-    if (isConditional) {
-      return Optional.of(
-          broker
-              + " is probably wrong"
-              + (gravest.isOnLeader()
-                  ? ", and is the leader. If it is wrong, " + symptom.words()
-                  : isLeaderKnown(gravest)
-                      ? ". If it is wrong and becomes the leader, " + symptom.future()
-                      : ". If so, " + symptom.words() + " while it is the leader")
-              + ".");
-    }
-    if (gravest.isOnLeader()) {
-      int led = count(placed -> placed.isOnLeader() && Symptom.of(placed) == symptom);
-      return Optional.of(
-          Present.of(gravest).words()
-              + (led < partitions.size() ? " in " + Figures.count(led, "partition") : "")
-              + ": "
-              + symptom.words()
-              + ".");
-    }
-    if (isLeaderKnown(gravest)) {
-      return Optional.of(
-          (hasUnseenLeader(findings) || mayLeaderLackRecords
-                  ? "The present effect is unknown, but "
-                  : "Not happening now, but ")
-              + symptom.future()
-              + " if "
-              + broker
-              + " becomes the leader.");
-    }
-    String when =
-        gravest.assessment() == null
-            ? "If %s is or becomes the leader, "
-            : "Possibly happening now: if %s is the leader, ";
-    return Optional.of(when.formatted(broker) + symptom.words() + ".");
+  private LossOutlook outlook(boolean mayLeaderLackRecords) {
+    return LossOutlook.of(findings, isOnlyProbable, mayLeaderLackRecords);
   }
 
   @Override
@@ -251,15 +169,19 @@ final class MissedRecords implements CauseParagraph {
     boolean isPresent = meaning == KindMeaning.MISSED;
     List<String> points = new ArrayList<>();
     if (isPresent) {
-      leadership(isFirst).ifPresent(points::add);
-      if (!isFirst || partitions.size() > 1 || symptoms(findings).size() > 1) {
-        symptomsNow(points);
-        symptomsLater().ifPresent(points::add);
+      Optional.of(leadership(List.of(this), isFirst))
+          .filter(words -> !words.isEmpty())
+          .ifPresent(points::add);
+      SymptomLines symptoms = new SymptomLines(broker, findings);
+      if (!isFirst || partitions.size() > 1 || symptoms.areSeveral()) {
+        points.addAll(symptoms.now());
+        symptoms.later().ifPresent(points::add);
       }
     }
     return new Paragraph(
         Style.PLAIN,
-        joined(what(namesPartitions), isPresent ? when() : untilReturn(), whoIsCorrect()),
+        Phrases.joined(
+            what(namesPartitions), isPresent ? origin().sentence() : untilReturn(), whoIsCorrect()),
         points);
   }
 
@@ -271,41 +193,43 @@ final class MissedRecords implements CauseParagraph {
     String where = namesPartitions ? " in " + Phrases.partitions(partitions) : "";
     if (meaning != KindMeaning.MISSED) {
       return new Paragraph(
-          joined(
+          Phrases.joined(
               broker
-                  + outages().map(" has been out of the ISR "::concat).orElse(" is behind")
+                  + outages()
+                      .map(times -> " has been out of the ISR " + times.words())
+                      .orElse(" is behind")
                   + where
                   + (meaning == KindMeaning.AT_RISK ? ", and some" : ", and the other")
                   + " replicas have compacted "
-                  + theRecords()
+                  + LossOrigin.Missing.of(findings).name()
                   + " away.",
               whoIsCorrect()));
     }
-    List<String> points = new ArrayList<>();
-    if (partitions.size() > 1) {
-      symptomsNow(points);
-    }
     return new Paragraph(
         Style.PLAIN,
-        joined(
+        Phrases.joined(
             verdict(
                 broker + (isOnlyProbable ? " is probably wrong" : " is wrong") + where,
                 isOnlyMostLikely()),
-            past(room),
-            leadership(isFirst).filter(any -> !room.isTight()).orElse("")),
-        points);
+            past(room).sentence(),
+            room.isTight() ? "" : leadership(List.of(this), isFirst)),
+        partitions.size() > 1 ? new SymptomLines(broker, findings).now() : List.of());
   }
 
   private boolean isOnlyMostLikely() {
     return assessments().stream().anyMatch(each -> each.onlyMostLikely().contains(broker));
   }
 
-  /** Who is wrong and who is correct, with one "most likely" if both rest on an assumption. */
   private String verdict(String wrong, boolean isAssumed) {
-    String correct = whoIsCorrect();
-    return isAssumed && correct.startsWith(MOST_LIKELY)
-        ? MOST_LIKELY + wrong + ", and " + correct.substring(MOST_LIKELY.length())
-        : joined((isAssumed ? MOST_LIKELY : "") + wrong + ".", correct);
+    return CorrectReplicas.in(assessments()).after(wrong, isAssumed, suspects());
+  }
+
+  String whoIsCorrect() {
+    return CorrectReplicas.in(assessments()).sentences(suspects());
+  }
+
+  private CorrectReplicas.Suspects suspects() {
+    return CorrectReplicas.Suspects.beside(broker, isOnlyProbable, assessments());
   }
 
   /** Whether one paragraph can call this broker and another one wrong. */
@@ -328,42 +252,37 @@ final class MissedRecords implements CauseParagraph {
       return first.paragraphBelowRows(namesPartitions, isFirst, room);
     }
     return new Paragraph(
-        joined(
+        Phrases.joined(
             first.verdict(
                 Phrases.brokers(alike.stream().map(each -> each.broker).toList())
                     + (first.isOnlyProbable ? " are probably" : " are")
                     + (alike.size() == 2 ? " both wrong" : " all wrong")
                     + (namesPartitions ? " in " + first.partitions.get(0) : ""),
                 first.isOnlyMostLikely()),
-            joined(alike.stream().map(each -> each.past(room)).distinct().toArray(String[]::new)),
-            joined(
+            Phrases.joined(
                 alike.stream()
-                    .filter(any -> !room.isTight())
-                    .flatMap(each -> each.leadership(isFirst).stream())
-                    .flatMap(sentences -> Stream.of(sentences.split("(?<=\\.) ")))
+                    .map(each -> each.past(room))
                     .distinct()
-                    .toArray(String[]::new))));
+                    .map(LossOrigin::sentence)
+                    .toArray(String[]::new)),
+            room.isTight() ? "" : leadership(alike, isFirst)));
   }
 
-  private static String joined(String... sentences) {
-    return Stream.of(sentences)
-        .filter(sentence -> !sentence.isEmpty())
+  /** A fact that holds for several brokers is told once. Only the first paragraph names a gap. */
+  private static String leadership(List<MissedRecords> alike, boolean isFirst) {
+    return alike.stream()
+        .flatMap(each -> LeaderFact.of(each.broker, each.findings).stream())
+        .filter(fact -> isFirst || !(fact instanceof LeaderFact.Unknown))
+        .distinct()
+        .map(LeaderFact::sentence)
         .collect(Collectors.joining(" "));
-  }
-
-  private String theRecords() {
-    String name =
-        findings.stream().allMatch(MissedRecords::isOfTombstone)
-            ? "the tombstone"
-            : findings.stream().noneMatch(MissedRecords::isOfTombstone)
-                ? "the marker"
-                : "the missing record";
-    return findings.size() > 1 ? name + "s" : name;
   }
 
   private String what(boolean namesPartitions) {
     if (findings.size() == 1 && meaning == KindMeaning.MISSED) {
-      return (namesPartitions ? "In " + partitions.get(0) + ", " : "") + findings.get(0).sentence();
+      return namesPartitions
+          ? findings.getFirst().sentenceInPartition()
+          : findings.getFirst().sentence();
     }
     String probably = PlacedFinding.areProven(findings) ? "" : " probably";
     String where =
@@ -440,24 +359,13 @@ final class MissedRecords implements CauseParagraph {
     boolean isInDoubt =
         PlacedFinding.areProven(some)
             && some.stream().anyMatch(placed -> MissedKinds.choice(placed.finding()).isPresent());
-    return (areUnlistedAmong(some) ? "at least " : "")
+    return (PlacedFinding.areUnlistedAmong(some) ? "at least " : "")
         + (isInDoubt
             ? Figures.count(PlacedFinding.count(some), "record")
                 + " (most likely "
                 + Words.and(counts)
                 + ")"
             : Words.and(counts));
-  }
-
-  /** Whether the partitions of these findings have more findings than the report lists. */
-  static boolean areUnlistedAmong(List<PlacedFinding> findings) {
-    return findings.stream()
-        .anyMatch(
-            placed -> placed.assessment() != null && placed.assessment().hasUnlistedFindings());
-  }
-
-  private static boolean isOfTombstone(PlacedFinding placed) {
-    return KindTable.of(placed.finding().kind()).lack() == Lack.TOMBSTONE;
   }
 
   private static String name(Lack lack) {
@@ -469,404 +377,42 @@ final class MissedRecords implements CauseParagraph {
     };
   }
 
-  private String past(Room room) {
-    return room == Room.AMPLE
-        ? when()
-        : room == Room.SHORT && outages().isPresent() ? outageInShort() : "";
+  private LossOrigin past(Room room) {
+    if (room == Room.AMPLE) {
+      return origin();
+    }
+    return room == Room.SHORT && outages().isPresent()
+        ? LossOrigin.inShort(broker, findings)
+        : new LossOrigin.Untold();
   }
 
-  /** How it came about, as far as all findings agree on that. */
-  private String when() {
-    if (mayBeReopened()) {
-      // The sentence of a single finding has the cause.
-      return findings.size() == 1
-          ? ""
-          : MissedKinds.isReopened(findings.get(0).finding())
-              ? "It compacted their markers away, and replayed those segments after a crash."
-              : "Either it missed their markers, or it compacted the markers away and replayed those segments after a crash.";
-    }
-    if (findings.stream()
-        .anyMatch(placed -> placed.finding().detail().blame() == Blame.NO_CAUSE_FITS)) {
-      return "The state file shows no outage that explains this, so no known cause fits all the evidence.";
-    }
-    if (findings.stream()
-        .allMatch(placed -> placed.finding().detail().marker().mayBeLostWithoutLeader())) {
-      return "Either another replica compacted %s away during an outage, or all replicas lost %s while the partition had no leader (KAFKA-20734, or a power failure)."
-          .formatted(theRecords(), findings.size() > 1 ? "them" : "it");
-    }
-    Set<LifeEvent> events = EnumSet.noneOf(LifeEvent.class);
-    for (PlacedFinding placed : findings) {
-      Fault fault = placed.finding().fault();
-      events.add(fault == null || fault.event() == null ? LifeEvent.UNKNOWN : fault.event());
-    }
-    String it = theRecords();
-    Optional<String> outages = outages();
-    if (events.equals(EnumSet.of(LifeEvent.MADE_ANEW))) {
-      return broker
-          + " was reassigned or rebuilt, and fetched from a leader that already lacked "
-          + it
-          + ".";
-    }
-    if (areCompleteBeforeOutages()) {
-      return outageInShort();
-    }
-    if (!events.equals(EnumSet.of(LifeEvent.AWAY))) {
-      return outages.map(times -> broker + " was out of the ISR " + times + ".").orElse("");
-    }
-    String missed =
-        " compacted "
-            + it
-            + " away while "
-            + broker
-            + " was out of the ISR"
-            + outages.map(times -> " " + times).orElse("");
-    if (findings.stream().anyMatch(placed -> MissedKinds.mayBeSkippedTombstone(placed.finding()))) {
-      return (isOnlyProbable ? "If so, either the leader" : "Either the leader")
-          + missed
-          + ", or a cleaner skipped "
-          + (findings.size() > 1 ? "them" : "it")
-          + " after its offset map was full (KAFKA-21410), which needs no outage.";
-    }
-    if (findings.stream()
-        .map(PlacedFinding::finding)
-        .anyMatch(MissedKinds::isMissedOrLostWithSegment)) {
-      return (isOnlyProbable ? "If so, either the leader" : "Either the leader")
-          + missed
-          + ", or "
-          + broker
-          + " has lost a segment.";
-    }
-    return mayBeCopied()
-        ? (isOnlyProbable ? "If so, either the leader" : "Either the leader")
-            + missed
-            + ", or "
-            + broker
-            + " copied its replica from a broker that had missed "
-            + (findings.size() > 1 ? "them." : "it.")
-        : (isOnlyProbable ? "If so, the leader" : "The leader") + missed + ".";
+  private LossOrigin origin() {
+    return LossOrigin.of(broker, findings, isOnlyProbable);
   }
 
-  /** When the broker was out of the ISR, or else what the files show of that time. */
   String outageInShort() {
-    if (areCompleteBeforeOutages()) {
-      return "%s left the ISR after %s, so it %s."
-          .formatted(
-              broker,
-              theRecords(),
-              mayBeCopied()
-                  ? "lost a segment, or was copied from a broker with that loss"
-                  : "probably lost a segment");
-    }
-    if (findings.stream()
-        .map(placed -> placed.finding().fault())
-        .allMatch(fault -> fault != null && fault.event() == LifeEvent.MADE_ANEW)) {
-      return broker
-          + " was reassigned or rebuilt, and fetched from a leader that already lacked the records.";
-    }
-    Optional<String> outages = outages();
-    if (outages.isPresent()) {
-      return broker
-          + (outages.get().startsWith("since") ? " has been" : " was")
-          + " out of the ISR "
-          + outages.get()
-          + ".";
-    }
-    return "The files do not show when "
-        + broker
-        + " was out of the ISR."
-        + new WrittenTimes(findings.stream().map(PlacedFinding::finding).toList())
-            .inWords()
-            .map(times ->
-                (PlacedFinding.count(findings) == 1
-                        ? " The missed record was"
-                        : " The missed records were")
-                    + " written "
-                    + times
-                    + ".")
-            .orElse("");
-  }
-
-  private boolean mayBeCopied() {
-    return findings.stream().anyMatch(placed -> placed.finding().detail().outage().mayBeCopied());
-  }
-
-  private boolean areCompleteBeforeOutages() {
-    return findings.stream()
-        .allMatch(placed -> placed.finding().detail().marker().isCompleteBeforeOutages());
+    return LossOrigin.inShort(broker, findings).sentence();
   }
 
   private String untilReturn() {
-    boolean hasTombstones = findings.stream().anyMatch(MissedRecords::isOfTombstone);
-    boolean hasMarkers = !findings.stream().allMatch(MissedRecords::isOfTombstone);
-    return outages().map(times -> "It has been out of the ISR " + times + ". ").orElse("")
-        + (meaning == KindMeaning.AT_RISK
-            ? "If it fetches from one of those, it"
-            : "If it rejoins as it is, it")
-        + (hasTombstones ? " keeps deleted keys for good" : "")
-        + (hasTombstones && hasMarkers ? ", and" : "")
-        + (hasMarkers ? " never learns how a transaction ended" : "")
-        + ".";
+    return "%s%s, it %s."
+        .formatted(
+            outages()
+                .map(times -> "It has been out of the ISR %s. ".formatted(times.words()))
+                .orElse(""),
+            meaning == KindMeaning.AT_RISK
+                ? "If it fetches from one of those"
+                : "If it rejoins as it is",
+            LossOutlook.withoutCatchingUp(
+                findings.stream().anyMatch(PlacedFinding::isOfTombstone),
+                !findings.stream().allMatch(PlacedFinding::isOfTombstone)));
   }
 
-  Optional<String> outages() {
+  Optional<OutageTimes> outages() {
     return OutageTimes.of(findings.stream().map(PlacedFinding::finding).toList());
   }
 
-  String whoIsCorrect() {
-    List<Assessment> assessments = assessments();
-    List<String> unproven =
-        assessments.stream()
-            .filter(each -> each.restsOnSilence(each.correct()))
-            .map(Assessment::partition)
-            .toList();
-    return whoIsCorrect(assessments)
-        + (unproven.isEmpty()
-            ? ""
-            : " No file proves that"
-                + (unproven.size() == assessments.size()
-                    ? "."
-                    : " in " + Phrases.partitions(unproven) + "."));
-  }
-
-  private String whoIsCorrect(List<Assessment> assessments) {
-    if (assessments.isEmpty()) {
-      return "";
-    }
-    List<String> without =
-        assessments.stream()
-            .filter(each -> each.correct().isEmpty())
-            .map(Assessment::partition)
-            .toList();
-    List<String> suspects = names(assessments, ReplicaState.NOT_RULED_OUT);
-    suspects.remove(broker);
-    suspects.removeAll(names(assessments, ReplicaState.WRONG));
-    suspects.removeAll(names(assessments, ReplicaState.PROBABLY_WRONG));
-    if (without.size() == assessments.size()) {
-      return suspects.isEmpty()
-          ? "No replica is known to be correct."
-          : isOnlyProbable
-              ? "It is less likely, but possible, that "
-                  + Words.and(suspects)
-                  + are(suspects)
-                  + " wrong instead."
-              : "No replica is known to be correct: " + Words.and(suspects) + " may be wrong too.";
-    }
-    List<String> correct = names(assessments, ReplicaState.CORRECT);
-    boolean isEachAlike =
-        assessments.stream()
-            .map(each -> each.correct().size())
-            .allMatch(count -> count == 0 || count == correct.size());
-    List<String> everywhere = new ArrayList<>(correct);
-    for (Assessment each : assessments) {
-      if (!each.correct().isEmpty()) {
-        everywhere.retainAll(each.correct().stream().map(AssessedReplica::name).toList());
-      }
-    }
-    boolean isInDoubt = assessments.stream().anyMatch(Assessment::isCorrectOnlyMostLikely);
-    String doubt = isInDoubt ? MOST_LIKELY : "";
-    String every = isInDoubt ? doubt + "each" : "Each";
-    if (without.isEmpty()) {
-      return isEachAlike
-          ? doubt
-              + Words.and(correct)
-              + are(correct)
-              + " correct"
-              + (partitions.size() > 1 ? " in these partitions." : ".")
-          : everywhere.isEmpty()
-              ? every + " partition has a correct replica."
-              : doubt + Words.and(everywhere) + are(everywhere) + " correct in all of them.";
-    }
-    boolean isOneLeft = assessments.size() - without.size() == 1;
-    String others = isOneLeft ? "the other partition" : "the other partitions";
-    return "No replica is known to be correct in "
-        + Phrases.partitions(without)
-        + ". "
-        + (everywhere.isEmpty()
-            ? every + " of " + others + " has a correct replica."
-            : (isInDoubt ? doubt + "in " : "In ")
-                + others
-                + ", "
-                + Words.and(everywhere)
-                + are(everywhere)
-                + " correct.");
-  }
-
-  private static String are(List<String> names) {
-    return names.size() == 1 ? " is" : " are";
-  }
-
-  private static List<String> names(List<Assessment> assessments, ReplicaState state) {
-    return assessments.stream()
-        .flatMap(each -> each.replicas(state).stream())
-        .map(AssessedReplica::name)
-        .distinct()
-        .sorted()
-        .collect(Collectors.toCollection(ArrayList::new));
-  }
-
   private List<Assessment> assessments() {
-    return assessmentsOf(findings);
-  }
-
-  private static List<Assessment> assessmentsOf(List<PlacedFinding> findings) {
-    return findings.stream()
-        .map(PlacedFinding::assessment)
-        .filter(Objects::nonNull)
-        .distinct()
-        .toList();
-  }
-
-  /** When the evidence last showed the leaders; empty if it does not show them. */
-  Optional<Long> leadersAsOfMs() {
-    return assessments().stream()
-        .map(each -> each.placement().asOfMs())
-        .filter(Objects::nonNull)
-        .max(Comparator.naturalOrder());
-  }
-
-  /** Whether consumers read a replica that was not compared, which may have the same fault. */
-  static boolean hasUnseenLeader(List<PlacedFinding> findings) {
-    return assessmentsOf(findings).stream().anyMatch(each -> each.unseen().includeLeader());
-  }
-
-  static boolean isLeaderKnown(PlacedFinding placed) {
-    return placed.replica().filter(own -> own.broker().nodeId() != null).isPresent()
-        && placed.assessment().placement().isKnown();
-  }
-
-  /** Whether it is happening now. */
-  private Optional<String> leadership(boolean isFirst) {
-    List<Assessment> assessments = assessments();
-    if (assessments.isEmpty()) {
-      return Optional.empty();
-    }
-    if (findings.stream().noneMatch(MissedRecords::isLeaderKnown)) {
-      return isFirst
-          ? Optional.of("The files do not show the leader; kafka-topics.sh --describe does.")
-          : Optional.empty();
-    }
-    int led = count(PlacedFinding::isOnLeader);
-    int preferred = count(placed -> !placed.isOnLeader() && placed.isOnPreferredLeader());
-    String asOf = leadersAsOfMs().map(ms -> " (as of " + Times.readable(ms) + ")").orElse("");
-    if (assessments.stream()
-        .allMatch(each -> each.placement().isKnown() && each.placement().leader() < 0)) {
-      boolean areAllDown =
-          assessments.stream()
-              .allMatch(each ->
-                  each.replicas().stream()
-                      .allMatch(replica ->
-                          each.placement().presenceOf(replica.broker())
-                              == BrokerCopy.Presence.DOWN));
-      return Optional.of(
-          (areAllDown
-                  ? "All brokers are stopped."
-                  : partitions.size() == 1
-                      ? "The partition has no leader."
-                      : "These partitions have no leader.")
-              + (preferred == 0
-                  ? ""
-                  : " "
-                      + broker
-                      + " is the preferred leader"
-                      + (partitions.size() == 1 ? "." : " of " + preferred + " of them.")));
-    }
-    String present =
-        partitions.size() == 1
-            ? led == 1 ? " is the leader" : " is not the leader"
-            : " leads "
-                + (led == 0 ? "none" : led == partitions.size() ? "all" : led)
-                + " of these partitions";
-    return Optional.of(
-        broker
-            + present
-            + asOf
-            + (preferred == 0
-                ? "."
-                : partitions.size() == 1
-                    ? ", but as the preferred leader it can take over at any time."
-                    : ". As the preferred leader it can take over "
-                        + preferred
-                        + (led == 0 ? " of them" : " more")
-                        + " at any time."));
-  }
-
-  private int count(Predicate<PlacedFinding> which) {
-    return PlacedFinding.partitions(findings.stream().filter(which).toList()).size();
-  }
-
-  /** By symptom, the gravest first. */
-  private static Map<Symptom, List<PlacedFinding>> symptoms(List<PlacedFinding> some) {
-    Map<Symptom, List<PlacedFinding>> bySymptom = new EnumMap<>(Symptom.class);
-    for (PlacedFinding placed : some) {
-      bySymptom.computeIfAbsent(Symptom.of(placed), any -> new ArrayList<>()).add(placed);
-    }
-    bySymptom.remove(Symptom.NONE_SEEN);
-    return bySymptom;
-  }
-
-  /** A line for each symptom in the partitions that the broker is the leader of. */
-  private void symptomsNow(List<String> points) {
-    symptoms(findings.stream().filter(PlacedFinding::isOnLeader).toList())
-        .forEach((symptom, alike) ->
-            points.add(
-                alike.stream().map(Present::of).max(Comparator.naturalOrder()).orElseThrow().words()
-                    + (partitions.size() == 1
-                        ? ""
-                        : " in " + Phrases.partitions(PlacedFinding.partitions(alike)))
-                    + ": "
-                    + symptom.words()
-                    + place(symptom, alike)
-                    + "."));
-  }
-
-  /** One line for all other partitions. */
-  private Optional<String> symptomsLater() {
-    List<PlacedFinding> others = findings.stream().filter(placed -> !placed.isOnLeader()).toList();
-    List<String> clauses = new ArrayList<>();
-    symptoms(others)
-        .forEach((symptom, alike) ->
-            clauses.add(
-                (isLeaderKnown(others.get(0)) ? symptom.future() : symptom.words())
-                    + place(symptom, alike)));
-    if (clauses.isEmpty()) {
-      return partitions.size() == 1 || others.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              "No effect on consumers was found in "
-                  + Phrases.partitions(PlacedFinding.partitions(others))
-                  + ".");
-    }
-    String names = Phrases.partitions(PlacedFinding.partitions(others));
-    String effects = Words.and(clauses.subList(0, Math.min(clauses.size(), SYMPTOMS_SHOWN))) + ".";
-    if (!isLeaderKnown(others.get(0))) {
-      return Optional.of(
-          (partitions.size() == 1 ? "" : "Affected: " + names + ". ")
-              + "If "
-              + broker
-              + " is the leader, "
-              + effects);
-    }
-    if (others.stream().anyMatch(placed -> placed.isReadAsFollower() != FollowerReads.Answer.NO)) {
-      return Optional.of(
-          (partitions.size() == 1 ? "If " : "In " + names + ", if ")
-              + broker
-              + " is read as a follower or becomes the leader, "
-              + effects);
-    }
-    return Optional.of(
-        (partitions.size() == 1
-                ? "If "
-                : hasUnseenLeader(others)
-                    ? "In " + names + ", if "
-                    : "Not happening now in " + names + ", but if ")
-            + broker
-            + " becomes the leader, "
-            + effects);
-  }
-
-  private String place(Symptom symptom, List<PlacedFinding> alike) {
-    return symptom == Symptom.STUCK && partitions.size() == 1
-        ? " at offset " + Symptom.stuckAt(alike.get(0).finding()).orElseThrow()
-        : "";
+    return PlacedFinding.assessments(findings);
   }
 }

@@ -15,8 +15,11 @@ import org.logdiff.analysis.report.TimelineEntry;
 /**
  * Says when one broker missed the records of some findings. People copy these times into incident
  * reports, so an outage stands alone only if no other can be the cause.
+ *
+ * @param words follow "out of the ISR"
+ * @param isOngoing whether the first outage that they name has not ended
  */
-public final class OutageTimes {
+public record OutageTimes(String words, boolean isOngoing) {
   private static final int OUTAGES_SHOWN = 3;
 
   /** Returns to ISRs within this time end one outage, if its beginning is unknown. */
@@ -57,10 +60,13 @@ public final class OutageTimes {
     }
   }
 
-  private OutageTimes() {}
+  /** The verb before "out of the ISR". */
+  public String verb() {
+    return isOngoing ? "has been" : "was";
+  }
 
-  /** The words that follow "was out of the ISR"; empty if no finding has an outage. */
-  public static Optional<String> of(List<Finding> findings) {
+  /** Empty if no finding has an outage. */
+  public static Optional<OutageTimes> of(List<Finding> findings) {
     List<Span> spans = merged(findings.stream().flatMap(each -> spans(each).stream()).toList());
     if (spans.isEmpty()) {
       return Optional.empty();
@@ -78,23 +84,27 @@ public final class OutageTimes {
       spans.stream().filter(span -> !span.isCause).forEach(span -> possible.add(span.text()));
     } else if (causes.size() < spans.size()) {
       return Optional.of(
-          "in one or more of "
-              + spans.size()
-              + " outages since "
-              + Times.readable(spans.get(0).fromMs)
-              + (mayBeOther ? ", or " + otherTime : ""));
+          new OutageTimes(
+              "in one or more of "
+                  + spans.size()
+                  + " outages since "
+                  + Times.readable(spans.get(0).fromMs)
+                  + (mayBeOther ? ", or " + otherTime : ""),
+              false));
     }
     if (mayBeOther) {
       possible.add(otherTime);
     }
     if (causes.isEmpty()) {
-      return Optional.of(String.join(", or ", possible));
+      return Optional.of(new OutageTimes(String.join(", or ", possible), false));
     }
     return Optional.of(
-        (causes.size() > OUTAGES_SHOWN
-                ? causes.size() + " times since " + Times.readable(causes.get(0).fromMs)
-                : causes.stream().map(Span::text).collect(Collectors.joining(" and ")))
-            + (possible.isEmpty() ? "" : ", and possibly " + String.join(" or ", possible)));
+        new OutageTimes(
+            (causes.size() > OUTAGES_SHOWN
+                    ? causes.size() + " times since " + Times.readable(causes.get(0).fromMs)
+                    : causes.stream().map(Span::text).collect(Collectors.joining(" and ")))
+                + (possible.isEmpty() ? "" : ", and possibly " + String.join(" or ", possible)),
+            causes.size() <= OUTAGES_SHOWN && causes.getFirst().untilMs == Long.MAX_VALUE));
   }
 
   /** From the first ISR that the broker has left to the last that it has joined again. */

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
 import org.logdiff.analysis.evidence.replica.BrokerId;
@@ -50,6 +51,16 @@ public final class Phrases {
       return offsets(LossDetail.span(ranges.stream()).orElseThrow()) + " (with gaps)";
     }
     return "offsets " + ranges.stream().map(Phrases::bare).collect(Collectors.joining(", "));
+  }
+
+  /** As in {@code broker 1 and broker 3 are}. */
+  public static String are(List<String> names) {
+    return Words.and(names) + (names.size() == 1 ? " is" : " are");
+  }
+
+  /** The sentences that are not empty, as one paragraph. */
+  static String joined(String... sentences) {
+    return Stream.of(sentences).filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
   }
 
   private static String bare(OffsetRange range) {

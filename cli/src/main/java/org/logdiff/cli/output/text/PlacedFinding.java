@@ -12,6 +12,8 @@ import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 import org.logdiff.analysis.diagnosis.assess.FurtherKeys;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
+import org.logdiff.analysis.diagnosis.assess.KindTable;
+import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.ReplicaState;
 import org.logdiff.analysis.diagnosis.assess.ReplicaStates;
 import org.logdiff.analysis.evidence.bulk.LazyList;
@@ -78,6 +80,25 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
             .toList());
   }
 
+  /** Of the compared partitions, each once. */
+  static List<Assessment> assessments(List<PlacedFinding> findings) {
+    return findings.stream()
+        .map(PlacedFinding::assessment)
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList();
+  }
+
+  /** Whether the partitions of these findings have more findings than the report lists. */
+  static boolean areUnlistedAmong(List<PlacedFinding> findings) {
+    return assessments(findings).stream().anyMatch(Assessment::hasUnlistedFindings);
+  }
+
+  /** Whether consumers read a replica that was not compared, which may have the same fault. */
+  static boolean hasUnseenLeader(List<PlacedFinding> findings) {
+    return assessments(findings).stream().anyMatch(each -> each.unseen().includeLeader());
+  }
+
   /** With the findings that the examples stand for. */
   public static long count(List<PlacedFinding> findings) {
     return FurtherKeys.count(findings.stream().map(PlacedFinding::finding).toList());
@@ -95,6 +116,16 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
   /** The finding's own replica; empty if it has none, or that was not assessed. */
   public Optional<AssessedReplica> replica() {
     return assessment == null ? Optional.empty() : assessment.replica(finding.replica());
+  }
+
+  boolean isOfTombstone() {
+    return KindTable.of(finding.kind()).lack() == Lack.TOMBSTONE;
+  }
+
+  /** Whether the evidence shows if the finding's replica is the leader. */
+  boolean isLeaderKnown() {
+    return replica().filter(own -> own.broker().nodeId() != null).isPresent()
+        && assessment.placement().isKnown();
   }
 
   /** False if that is not known. */
@@ -117,12 +148,21 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
 
   /** The finding's summary as a sentence. A broker's name keeps its case. */
   public String sentence() {
-    String text = Times.readableIn(FindingCertainty.summaryOf(finding));
+    String text = summary();
     String word = text.split(" ", 2)[0];
     boolean isName =
         word.equals(finding.replica())
             || (assessment != null && assessment.replica(word).isPresent());
     return Phrases.ended(isName || !word.matches("[a-z]+") ? text : Words.capital(text));
+  }
+
+  /** The same sentence, which first names the partition. */
+  String sentenceInPartition() {
+    return Phrases.ended("In %s, %s".formatted(partition, summary()));
+  }
+
+  private String summary() {
+    return Times.readableIn(FindingCertainty.summaryOf(finding));
   }
 
   static boolean areProven(List<PlacedFinding> findings) {
@@ -139,7 +179,7 @@ public record PlacedFinding(String partition, Finding finding, Assessment assess
 
   /** Whether consumers are known to be sent to the finding's replica now. */
   public boolean isServedNow() {
-    return isOnLeader() || isReadAsFollower() == FollowerReads.Answer.YES;
+    return Exposure.of(this).isServedNow();
   }
 
   /** Whether the effect holds only under the most likely cause. A stuck LSO is in the files. */

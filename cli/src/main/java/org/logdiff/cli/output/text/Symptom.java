@@ -10,7 +10,10 @@ import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.message.InternalTopic;
 
-/** What consumers notice of a lost tombstone or marker, the gravest first. */
+/**
+ * What consumers notice of a lost tombstone or marker, the gravest first. Each view of a loss takes
+ * its words for that from here.
+ */
 public enum Symptom {
   ABORTED_READ("consumers get aborted records", "consumers will get aborted records"),
   COMMITTED_HIDDEN("consumers miss committed records", "consumers will miss committed records"),
@@ -54,6 +57,21 @@ public enum Symptom {
   /** A clause. */
   public String words() {
     return words;
+  }
+
+  /** What a replica with this symptom does with records; the infinitive. */
+  String verb() {
+    return this == COMMITTED_HIDDEN || this == COMMITTED_HIDDEN_LATER ? "hide" : "serve";
+  }
+
+  /** The object of the {@link #verb}, as in {@code aborted records}. */
+  String object(boolean isOne) {
+    return switch (this) {
+      case ABORTED_READ, ABORTED_READ_LATER -> isOne ? "aborted record" : "aborted records";
+      case COMMITTED_HIDDEN, COMMITTED_HIDDEN_LATER ->
+          isOne ? "committed record" : "committed records";
+      default -> isOne ? "wrong value" : "wrong values";
+    };
   }
 
   /** Whether the records are gone, so that no leader changes anything. */

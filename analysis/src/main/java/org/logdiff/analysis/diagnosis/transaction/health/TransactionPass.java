@@ -35,6 +35,9 @@ import org.logdiff.format.snapshot.ProducerEntry;
  *
  * <p>Compaction removes aborted records first, and then markers. So the sums start again after each
  * gap in the offsets, and cover only the end of the log that compaction has not changed.
+ *
+ * <p>{@code ProducerReplay} cannot serve as its map, because a transaction from a snapshot must be
+ * opened where the pass reaches its first offset, to count the records that wait behind it.
  */
 public final class TransactionPass {
   private final Replica replica;

@@ -1,4 +1,4 @@
-package org.logdiff.cli.compare.summary;
+package org.logdiff.cli.output.text;
 
 import java.util.Comparator;
 import java.util.List;
@@ -22,12 +22,6 @@ import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
-import org.logdiff.cli.output.text.Causes;
-import org.logdiff.cli.output.text.PlacedFinding;
-import org.logdiff.cli.output.text.Present;
-import org.logdiff.cli.output.text.RemovedValues;
-import org.logdiff.cli.output.text.Symptom;
-import org.logdiff.cli.output.text.WrittenTimes;
 
 /**
  * What one replica of one partition lacks: a tombstone, a transaction marker, or several of one
@@ -56,7 +50,7 @@ public record Loss(List<PlacedFinding> findings) {
   }
 
   /** A loss for each finding. */
-  Stream<Loss> oneByOne() {
+  public Stream<Loss> oneByOne() {
     return findings.stream().map(each -> new Loss(List.of(each)));
   }
 
@@ -289,7 +283,7 @@ public record Loss(List<PlacedFinding> findings) {
     return first().finding().detail().loss().indexEntries();
   }
 
-  Stream<Finding> all() {
+  public Stream<Finding> all() {
     return findings.stream().map(PlacedFinding::finding);
   }
 

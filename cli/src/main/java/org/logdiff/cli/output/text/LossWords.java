@@ -1,4 +1,4 @@
-package org.logdiff.cli.compare.summary;
+package org.logdiff.cli.output.text;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +9,6 @@ import org.logdiff.analysis.diagnosis.assess.FindingCertainty;
 import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.diagnosis.assess.Lack;
 import org.logdiff.analysis.diagnosis.assess.LossDetail;
-import org.logdiff.analysis.diagnosis.assess.Placement;
 import org.logdiff.analysis.diagnosis.assess.Proviso;
 import org.logdiff.analysis.evidence.replica.BrokerId;
 import org.logdiff.analysis.evidence.words.Figures;
@@ -18,10 +17,6 @@ import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.console.Printable;
-import org.logdiff.cli.output.text.KeyLine;
-import org.logdiff.cli.output.text.OutcomeWords;
-import org.logdiff.cli.output.text.Present;
-import org.logdiff.cli.output.text.Symptom;
 
 /** Puts a {@link Loss} into words: the records that are missing, and the effect of that. */
 public final class LossWords {
@@ -45,7 +40,7 @@ public final class LossWords {
   }
 
   /** The same for all losses of one list, as in {@code Missing on broker 2}. */
-  String heading() {
+  public String heading() {
     if (isOnAllReplicas()) {
       return (isProbable() ? "Probably missing" : "Missing") + " on all replicas";
     }
@@ -56,7 +51,16 @@ public final class LossWords {
   }
 
   /** As in {@code the ABORT marker of transaction "payments", at offset 6}. */
-  String missing() {
+  public String missing() {
+    return missing("");
+  }
+
+  /** The same for a sentence that has not named the partition. */
+  String missingIn(String partition) {
+    return missing(" in " + partition);
+  }
+
+  private String missing(String where) {
     boolean isInferred =
         loss.isKindInDoubt()
             || loss.mayBeLostSegment()
@@ -65,88 +69,91 @@ public final class LossWords {
     return (isInferred && !isProbable() ? "most likely " : "")
         + kind()
         + owner()
+        + where
         + place()
         + decision();
   }
 
   /** Sentences. They go into tickets, so they name no option. */
   public String effect() {
-    return effectOnConsumers()
+    return effect("");
+  }
+
+  /** The same with the option that lists the deleted keys, if they are only counted. */
+  public String effectWithTip() {
+    return effect(" (--deleted-keys FILE)");
+  }
+
+  private String effect(String tip) {
+    return (isOnAllReplicas()
+            ? effectOnAll()
+            : loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone(tip))
         + loss.removedValues()
             .map(values -> " Its cleaner has " + values.inWords() + ".")
             .orElse("");
   }
 
-  /** The same with the option that lists the deleted keys, if they are only counted. */
-  String effectWithTip() {
-    return loss.kind().isMarker() || isOne()
-        ? effect()
-        : effect().replaceFirst("\\.$", " (--deleted-keys FILE).");
+  private String effectOnAll() {
+    return loss.first().finding().effects().stream()
+            .findFirst()
+            .map(effect -> Words.capital(effect.statement()))
+            .orElse("The effect is unknown")
+        + (lostKeys.count() == 0 ? "" : " (" + keysInShort() + ")")
+        + Proviso.unless(loss.first().finding().detail().open().provisos())
+        + ".";
   }
 
-  private String effectOnConsumers() {
-    if (isOnAllReplicas()) {
-      return loss.first().finding().effects().stream()
-              .findFirst()
-              .map(effect -> Words.capital(effect.statement()))
-              .orElse("The effect is unknown")
-          + (lostKeys.count() == 0 ? "" : " (" + keysInShort() + ")")
-          + Proviso.unless(loss.first().finding().detail().open().provisos())
-          + ".";
-    }
-    boolean isConditional =
-        isProbable()
-            && loss.kind().isMarker()
-            && loss.symptom() != Symptom.STUCK
-            && loss.symptom() != Symptom.WRONG_OUTCOME;
-    String effect = loss.kind().isMarker() ? effectOfMarker() : effectOfTombstone();
-    if (!isConditional) {
-      return capital(effect);
-    }
-    return "If so, "
-        + (beginsWithDirectory(effect)
-            ? effect
-            : Character.toLowerCase(effect.charAt(0)) + effect.substring(1));
+  /** Whether the effect of a marker holds only if the marker is missing on this replica. */
+  private boolean isConditional() {
+    return isProbable()
+        && loss.kind().isMarker()
+        && loss.symptom() != Symptom.STUCK
+        && loss.symptom() != Symptom.WRONG_OUTCOME;
   }
 
-  private String capital(String sentence) {
-    return beginsWithDirectory(sentence) ? sentence : Words.capital(sentence);
+  /** The first words of the effect. */
+  private String opening(String words) {
+    return isConditional() ? "If so, " + words : Words.capital(words);
+  }
+
+  /** The replica as the first word of the effect. */
+  private String replica() {
+    return isConditional() ? opening(loss.replica()) : capitalName();
   }
 
   /** The name of a directory keeps its case. */
-  private boolean beginsWithDirectory(String sentence) {
-    return sentence.startsWith(loss.replica())
-        && BrokerId.of(loss.replica()) instanceof BrokerId.Directory;
+  private String capitalName() {
+    return BrokerId.of(loss.replica()) instanceof BrokerId.Directory
+        ? loss.replica()
+        : Words.capital(loss.replica());
   }
 
   /** Those of a marker's keys that {@code --reveal} shows, if {@link #effect} only counts them. */
-  Optional<String> revealedKeys() {
+  public Optional<String> revealedKeys() {
     return loss.kind().isMarker() && hidesKeys() && !examples().isEmpty()
         ? Optional.of(Words.and(keyList()))
         : Optional.empty();
   }
 
   /** Whether consumers are affected now, and since when, in sentences. */
-  String present() {
-    Placement placement = loss.placement();
+  public String present() {
     return (loss.present() == Present.PERHAPS_AFFECTED && !loss.first().isServedNow()
             ? "The present effect is unknown"
             : loss.present().words())
-        + (placement.asOfMs() == null ? "" : " (as of " + Times.readable(placement.asOfMs()) + ")")
+        + LeaderFact.asOf(Optional.ofNullable(loss.placement().asOfMs()))
         + ". "
-        + leadership(placement)
+        + LeaderFact.of(loss).sentence()
         + loss.ledMs()
             .filter(ms ->
                 !loss.leaderSinceMs().equals(Optional.of(ms))
                     && (!loss.first().isOnLeader() || loss.firstLedMs().isPresent()))
-            .map(ms -> " " + capital(led(loss, ms, "")))
+            .map(ms -> " " + capitalName() + " " + led(loss, ms, ""))
             .orElse("");
   }
 
-  /** A sentence that begins with the name of the replica. */
-  static String led(Loss loss, long ms, String partitions) {
-    return loss.replica()
-        + " was the leader"
+  /** The rest of a sentence that begins with the name of the replica. */
+  public static String led(Loss loss, long ms, String partitions) {
+    return "was the leader"
         + partitions
         + (loss.firstLedMs().equals(Optional.of(ms))
             ? " after its outage, first at "
@@ -155,28 +162,8 @@ public final class LossWords {
         + ".";
   }
 
-  private String leadership(Placement placement) {
-    if (!placement.isKnown()) {
-      return "The files do not show the leader.";
-    } else if (placement.isOffline()) {
-      return "The partition has no leader.";
-    }
-    String leader = "Broker " + placement.leader();
-    if (loss.first().isOnLeader()) {
-      return leader
-          + loss.leaderSinceMs()
-              .map(ms -> " has been the leader since " + Times.readable(ms) + ".")
-              .orElse(" is the leader.");
-    } else if (loss.first().isServedNow()) {
-      return "Consumers read " + loss.replica() + " as a follower.";
-    }
-    return leader
-        + " is the leader"
-        + (loss.first().assessment().unseen().includeLeader() ? ", and was not compared." : ".");
-  }
-
   /** Whether {@code --show-keys} would show more. */
-  boolean hidesKeys() {
+  public boolean hidesKeys() {
     return keys == null || lostKeys.examples().stream().anyMatch(key -> keys.hides(key.bytes()));
   }
 
@@ -251,13 +238,13 @@ public final class LossWords {
             .orElse("");
   }
 
-  private String effectOfTombstone() {
-    return loss.replica()
+  private String effectOfTombstone(String tip) {
+    return replica()
         + (isBehind() ? " would keep the " : " still has the ")
         + (isProbable() ? "" : "deleted ")
         + (isOne()
             ? "value" + loss.records().map(at -> " (offset " + at.first() + ")").orElse("") + "."
-            : "values of " + keysInShort() + ".");
+            : "values of " + keysInShort() + tip + ".");
   }
 
   private String effectOfMarker() {
@@ -282,10 +269,9 @@ public final class LossWords {
         (symptom == Symptom.ABORTED_READ && loss.kind() == Lack.ABORT)
             || (symptom == Symptom.COMMITTED_HIDDEN && loss.kind() == Lack.COMMIT);
     if (isOfOwnRecords && !isBehind() && loss.records().isPresent() && lostKeys.count() > 0) {
-      return (symptom == Symptom.ABORTED_READ
-              ? does(probably + "serve") + " the aborted "
-              : does(probably + "hide") + " the committed ")
-          + (loss.records().get().count() == 1 ? "record" : "records")
+      return does(probably + symptom.verb())
+          + " the "
+          + symptom.object(loss.records().get().count() == 1)
           + records()
           + " ("
           + keysInShort()
@@ -298,31 +284,29 @@ public final class LossWords {
   /** The replica with a verb, which is in the present tense only if consumers read that replica. */
   private String does(String verb) {
     return loss.first().isServedNow()
-        ? loss.replica() + " " + verb + "s"
-        : "As the leader, " + loss.replica() + " would " + verb;
+        ? "%s %ss".formatted(replica(), verb)
+        : "%s, %s would %s".formatted(opening("as the leader"), loss.replica(), verb);
   }
 
   private String symptom(Symptom symptom) {
     if (isBehind()) {
-      return loss.replica() + " would never learn the outcome.";
+      return replica() + " would never learn the outcome.";
     }
     return switch (symptom) {
-      case ABORTED_READ -> does("serve") + " aborted records.";
-      case COMMITTED_HIDDEN -> does("hide") + " committed records.";
       case STUCK ->
           loss.heldOffset()
               .map(offset ->
-                  "The last stable offset of " + loss.replica() + " is stuck at " + offset + ".")
+                  opening(
+                      "the last stable offset of %s is stuck at %s."
+                          .formatted(loss.replica(), offset)))
               .orElse(
-                  loss.replica()
-                      + (isOne()
-                          ? " keeps the transaction open."
-                          : " keeps the transactions open."));
-      case ABORTED_READ_LATER -> loss.replica() + " will serve aborted records.";
-      case COMMITTED_HIDDEN_LATER -> loss.replica() + " will hide committed records.";
-      case WRONG_OUTCOME -> loss.replica() + " may have the wrong outcome.";
-      case NONE_SEEN -> "Consumers see no difference so far.";
-      default -> does("serve") + " wrong values.";
+                  "%s keeps the %s open."
+                      .formatted(replica(), isOne() ? "transaction" : "transactions"));
+      case ABORTED_READ_LATER, COMMITTED_HIDDEN_LATER ->
+          "%s will %s %s.".formatted(replica(), symptom.verb(), symptom.object(false));
+      case WRONG_OUTCOME -> replica() + " may have the wrong outcome.";
+      case NONE_SEEN -> opening("consumers see no difference so far.");
+      default -> "%s %s.".formatted(does(symptom.verb()), symptom.object(false));
     };
   }
 
@@ -384,7 +368,7 @@ public final class LossWords {
   }
 
   /** The {@link KeyLine} that also keeps the example keys of this loss apart. */
-  KeyLine amongExamples() {
+  public KeyLine amongExamples() {
     return keys == null ? null : keys.among(loss.partition(), lostKeys.examples(), exhibits());
   }
 
