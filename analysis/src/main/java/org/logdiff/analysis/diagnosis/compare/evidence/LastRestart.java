@@ -1,5 +1,7 @@
 package org.logdiff.analysis.diagnosis.compare.evidence;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +39,21 @@ record LastRestart(long earlierStartMs, long startMs, long logEndOffset) {
     long startMs = startsMs.get(startsMs.size() - 1);
     return traces.firstStopOffset().stream()
         .filter(offset -> !mayBeOfTruncation(context, replica, offset, startMs))
+        .filter(offset -> !mayBeOfLostSegment(replica, offset))
         .mapToObj(offset -> new LastRestart(startsMs.get(startsMs.size() - 2), startMs, offset))
         .findFirst();
+  }
+
+  /** The snapshot of a segment roll stays if the segment's file is lost. */
+  private static boolean mayBeOfLostSegment(Replica replica, long offset) {
+    try {
+      return replica
+          .gapAfter(replica.segmentOf(offset))
+          .filter(gap -> gap.contains(offset))
+          .isPresent();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** A follower that truncates its log for a later leader writes such a snapshot too. */
