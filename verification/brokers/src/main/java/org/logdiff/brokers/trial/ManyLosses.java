@@ -96,7 +96,15 @@ final class ManyLosses {
       write(partition, KEY, "anna@example.org");
     }
     for (String key : IDLE_KEYS) {
-      stage.writer("plain", Map.of()).producer().send(new ProducerRecord<>(IDLE, key, "old")).get();
+      int partition =
+          stage
+              .writer("plain", Map.of())
+              .producer()
+              .send(new ProducerRecord<>(IDLE, key, "old"))
+              .get()
+              .partition();
+      // A run of deleted values looks like a lost segment, and would get the plan's question.
+      write(new TopicPartition(IDLE, partition), "kept-" + IDLE_KEYS.indexOf(key), "1");
     }
     for (TopicPartition partition : of("committed", "stuck")) {
       write(partition, "session", "open");
