@@ -187,6 +187,9 @@ final class PrintedPlan {
       // The keys are saved by a comparison of the replicas that still differ.
       int status = start(command).status();
       expect(true, status == 1 || status == 3, "whether the save has found differences");
+    } else if (command.contains(" --latest --skip-open ")) {
+      Running export = start(command);
+      export.ends(export.status() == 3 ? 3 : 0, export.status() == 3 ? "out of the ISR" : "");
     } else {
       start(KafkaTools.allowingHang(command)).ends(0, "");
     }

@@ -634,7 +634,7 @@ record RebuildWords(Subject subject) {
                 "Export the values of " + subject.partitions() + " on " + subject.broker(),
                 "That is the way back if your statement is false.")
             .say(
-                "Read them from its log dir. Each file gets the latest committed value of every key in this replica, also from behind an open transaction.",
+                "Read them from its log dir. Each file gets the latest committed value of every key in this replica, also from behind an open transaction. Status 3 is expected if the export only doubts the replica for its long outage.",
                 exportsOfValues((node == null ? "" : ".broker-" + node) + ".values.jsonl"))
             .sayIf(isInternal, "Keep the files. Never produce records to Kafka's internal topics.");
     if (!isInternal) {
