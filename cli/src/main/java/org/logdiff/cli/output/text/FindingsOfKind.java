@@ -127,7 +127,7 @@ final class FindingsOfKind implements CauseParagraph {
               "Consumers that read from "
                   + who
                   + (PlacedFinding.areProven(findings) ? "" : " may")
-                  + " get aborted records.";
+                  + " get %s.".formatted(Symptom.ABORTED_READ.object(false));
           case FETCHES_MISS_RECORDS -> "Fetches from " + who + " can fail or skip records.";
           case TIME_LOOKUPS_GO_WRONG ->
               "Lookups by timestamp on " + who + " can return the wrong offset.";

@@ -7,12 +7,26 @@ import org.logdiff.analysis.diagnosis.assess.FindingDetail.Blame;
 import org.logdiff.analysis.diagnosis.assess.KeyFact;
 import org.logdiff.analysis.diagnosis.assess.TooFewOffsets;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.Difference;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.Doubt;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.OffsetShortage;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.PossibleCauses;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.ReplicaEvent;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.CleanedPastHighWatermark;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.DivergedTombstone;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.LostRange;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedAbort;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedCommit;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.MissedTombstone;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.OtherOutcome;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.RestoredReplica;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.SkippedMarker;
 import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.SkippedTombstone;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.TombstoneMissedByAll;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.TruncatedAbort;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.TruncatedTombstone;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.UncleanElection;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.UncommittedRecordKept;
+import org.logdiff.analysis.diagnosis.compare.diagnosis.cause.ValueRemovedAsAborted;
 import org.logdiff.analysis.diagnosis.compare.evidence.KeyEvaluation;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionContext;
 import org.logdiff.analysis.diagnosis.compare.evidence.PartitionTransactions;
@@ -109,8 +123,36 @@ final class DisputedValues {
 
   private static boolean noCauseFits(PossibleCauses dispute) {
     return dispute.has(RestoredReplica.Event.class)
-        && !dispute.has(LostRange.Event.class)
-        && !isSkipLikely(dispute);
+        && dispute.causes().stream().noneMatch(cause -> needsNoOutage(cause.event()));
+  }
+
+  /** Whether an event of today's Kafka explains a key although the ISR rules out an outage. */
+  private static boolean needsNoOutage(ReplicaEvent event) {
+    return switch (event) {
+      case LostRange.Event _ -> true;
+      case SkippedTombstone.Event(boolean needsSmallerMap) -> !needsSmallerMap;
+      case MissedCommit.WithRecords _,
+          MissedCommit.WithoutRecords _,
+          MissedCommit.WithoutTrace _,
+          MissedTombstone.AtRisk _,
+          MissedTombstone.Existing _,
+          MissedTombstone.Removed _,
+          RestoredReplica.Event _,
+          TombstoneMissedByAll.Event _,
+          TruncatedTombstone.Event _,
+          CleanedPastHighWatermark.Event _,
+          DivergedTombstone.Event _,
+          LostRange.Unexplained _,
+          MissedAbort.Event _,
+          SkippedMarker.Event _,
+          UncleanElection.Event _,
+          UncommittedRecordKept.Event _,
+          ValueRemovedAsAborted.Event _,
+          OtherOutcome.Event _,
+          TruncatedAbort.Event _,
+          Doubt _ ->
+          false;
+    };
   }
 
   private static boolean isSkipLikely(PossibleCauses dispute) {

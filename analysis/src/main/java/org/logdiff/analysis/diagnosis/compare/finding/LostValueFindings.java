@@ -133,17 +133,6 @@ public final class LostValueFindings {
   /** Why no deletion explains it. */
   static List<Step> reasons(PartitionContext context, ValueFindings.Case lost) {
     String name = context.name(lost.cause().replica());
-    if (lost.cause().event() instanceof LostRange.Event range && lost.explanation().inSync() < 0) {
-      return List.of(
-          new Step(
-              Confidence.OBSERVED,
-              name + " has no batch from there to " + (range.goesOnAt() - 1),
-              null),
-          new Step(
-              Confidence.DERIVED,
-              "compaction does not explain all the records that are missing there, so none of them proves a deletion",
-              "law V, 5.1 g"));
-    }
     if (lost.explanation().inSync() >= 0) {
       return List.of(
           new Step(
@@ -152,24 +141,42 @@ public final class LostValueFindings {
                   + " was in the ISR ever since that was written, by the cluster's metadata, and would have received a tombstone: nobody has deleted the key",
               "law V, 5.1 d"));
     }
-    if (lost.cause().event() instanceof UncleanElection.Event) {
-      return List.of(
-          new Step(
-              Confidence.DERIVED,
-              "no offset is free for a missed tombstone, and another leader was elected since: "
-                  + name
-                  + " compacted the value away because of a later one, which was then truncated",
-              "law V, 5.1 d"));
-    }
-    return List.of(
-        new Step(
-            Confidence.OBSERVED,
-            name
-                + " covers that offset, has no later record of the key, and no gap above it shows a deletion that others share",
-            null),
-        new Step(
-            Confidence.DERIVED,
-            "compaction removes a value only because of a later record of its key",
-            "law V, 5.1 g"));
+    return switch ((ReplicaEvent.Loss) lost.cause().event()) {
+      case LostRange.Event range ->
+          List.of(
+              new Step(
+                  Confidence.OBSERVED,
+                  name + " has no batch from there to " + (range.goesOnAt() - 1),
+                  null),
+              new Step(
+                  Confidence.DERIVED,
+                  "compaction does not explain all the records that are missing there, so none of them proves a deletion",
+                  "law V, 5.1 g"));
+      case UncleanElection.Event _ ->
+          List.of(
+              new Step(
+                  Confidence.DERIVED,
+                  "no offset is free for a missed tombstone, and another leader was elected since: "
+                      + name
+                      + " compacted the value away because of a later one, which was then truncated",
+                  "law V, 5.1 d"));
+      case CleanedPastHighWatermark.Event _,
+          DivergedTombstone.Event _,
+          LostRange.Unexplained _,
+          MissedAbort.Event _,
+          SkippedMarker.Event _,
+          UncommittedRecordKept.Event _,
+          ValueRemovedAsAborted.Event _ ->
+          List.of(
+              new Step(
+                  Confidence.OBSERVED,
+                  name
+                      + " covers that offset, has no later record of the key, and no gap above it shows a deletion that others share",
+                  null),
+              new Step(
+                  Confidence.DERIVED,
+                  "compaction removes a value only because of a later record of its key",
+                  "law V, 5.1 g"));
+    };
   }
 }
