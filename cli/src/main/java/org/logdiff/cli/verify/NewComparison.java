@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.Comparison;
 import org.logdiff.analysis.advice.plan.Result;
 import org.logdiff.analysis.diagnosis.assess.EarlierFingerprints;
@@ -122,7 +123,10 @@ final class NewComparison implements Verifier.Comparer {
   /** Gives each finding of the new report its earlier fingerprint, if the document has that. */
   private static void useEarlierFingerprints(
       JsonNode today, ComparisonReport report, JsonNode document) {
-    Set<String> stated = new HashSet<>(document.findValuesAsString("fingerprint"));
+    Set<String> stated =
+        document.findValues("fingerprint").stream()
+            .map(each -> each.asString(""))
+            .collect(Collectors.toSet());
     Map<String, String> earlierByPresent = new HashMap<>();
     for (PartitionReport partition : report.partitions()) {
       EarlierFingerprints.forEach(

@@ -98,9 +98,9 @@ record Strimzi(Run run) {
       run.operator.say("  %s: KafkaTopic %s gets %s=true".formatted(topic, name, PAUSE));
       run.state().resources.remember(3, List.of(Notes.Line.of(topic, namespace, name, earlier)));
       change(namespace, name, PAUSE + "=true");
-      if (!resource
-          .at("/status/conditions")
-          .findValuesAsString("reason")
+      if (!resource.at("/status/conditions").findValues("reason").stream()
+          .map(each -> each.asString(""))
+          .toList()
           .equals(List.of("ResourceConflict"))) {
         kubectl(
             namespace,

@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 import org.logdiff.cli.output.decode.StoredSchema.Reference;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Parses each Avro schema once, after the schemas that it needs. */
@@ -22,6 +24,10 @@ final class AvroSchemas {
 
   /** One of the two is null. */
   private record Parsed(Schema schema, UndecodableException failure) {}
+
+  /** {@link GivenSchemas} has parsed each file, which may have several values. */
+  private static final ObjectReader FIRST_VALUE =
+      JsonMapper.shared().reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
   private final SchemaReferences referenced;
   private final Map<StoredSchema, Parsed> parsed = new ConcurrentHashMap<>();
@@ -34,7 +40,7 @@ final class AvroSchemas {
     this.referenced = referenced;
     this.files = files;
     for (StoredSchema file : files) {
-      JsonNode type = JsonMapper.shared().readTree(file.text()); // GivenSchemas has parsed it
+      JsonNode type = FIRST_VALUE.readTree(file.text());
       String name = type.path("name").asString("");
       String namespace = name.contains(".") ? "" : type.path("namespace").asString("");
       filesByType

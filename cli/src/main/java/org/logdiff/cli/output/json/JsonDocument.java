@@ -4,13 +4,15 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.replica.request.BrokerNames;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.console.Utf8Writer;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.StreamWriteFeature;
-import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.io.SerializedString;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -45,8 +47,13 @@ public final class JsonDocument {
       } else {
         writer.writeValue(out, document);
       }
-    } catch (JacksonIOException e) {
-      throw e.getCause();
+    } catch (JacksonException e) {
+      // Jackson wraps a failed write once for each value that it was in.
+      throw Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+          .filter(IOException.class::isInstance)
+          .map(IOException.class::cast)
+          .findFirst()
+          .orElseThrow(() -> e);
     }
     out.write('\n');
   }
