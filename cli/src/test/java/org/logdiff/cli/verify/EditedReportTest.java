@@ -109,7 +109,9 @@ class EditedReportTest {
     String twice =
         report(ABORT).toString().replace("\"wrong\":", "\"wrong\":[\"kafka1\"],\"wrong\":");
     Path file = Files.writeString(folder.resolve("twice.json"), twice);
-    assertSays("Duplicate field 'wrong'", run(2, "verify-evidence", file.toString(), path(ABORT)));
+    assertSays(
+        "Duplicate Object property \"wrong\"",
+        run(2, "verify-evidence", file.toString(), path(ABORT)));
   }
 
   @ParameterizedTest

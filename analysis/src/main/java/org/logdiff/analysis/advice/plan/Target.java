@@ -110,6 +110,13 @@ public record Target(
     return preconditions.contains(Precondition.FAULT_CONFIRMED) || hasUnconfirmedBeginning();
   }
 
+  /** Whether the start that was simulated for the plan fails, or harms the replica. */
+  public boolean isSimulatedStartUnsafe() {
+    return findings.stream()
+        .anyMatch(
+            each -> each.detail().files().isFoundForPlan() && KindMeaning.isOfStart(each.kind()));
+  }
+
   boolean hasUnconfirmedBeginning() {
     return findings.stream()
         .anyMatch(each ->

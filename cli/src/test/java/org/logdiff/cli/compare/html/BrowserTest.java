@@ -187,10 +187,10 @@ class BrowserTest {
   void theFirstScreenHasThePresentThePictureAndACommand(String name) throws Exception {
     browser.open(pages.get(name), 1280);
     for (String part : List.of("h1", ".present p", "svg.axis", ".plan pre.command")) {
-      int bottom =
+      double bottom =
           browser
               .evaluate("document.querySelector('" + part + "').getBoundingClientRect().bottom")
-              .intValue();
+              .doubleValue();
       assertTrue(bottom > 0 && bottom <= 720, part + " ends at " + bottom);
     }
   }

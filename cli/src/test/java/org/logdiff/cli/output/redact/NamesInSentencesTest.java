@@ -72,11 +72,12 @@ class NamesInSentencesTest {
 
   /**
    * Plans and renderers get redacted reports, and the other commands do not redact. Without its
-   * source, each call of {@code Words} is followed by itself.
+   * source, each call of {@code Words} is followed by itself. {@code ReplicaEvent} has no text, and
+   * javac takes its sealed types only within a module.
    */
   private static final Pattern NOT_READ =
       Pattern.compile(
-          ".*(-info.java|/(Words|OutageForecast).java|/analysis/(advice/plan|command/(usage|export|salvage|collect))/.*|/logdiff/cli/(?!key/|output/text/OutcomeWords|txns/(TransactionFetch|LostMarkers)|input/).*)");
+          ".*(-info.java|/(Words|OutageForecast|ReplicaEvent).java|/analysis/(advice/plan|command/(usage|export|salvage|collect))/.*|/logdiff/cli/(?!key/|output/text/OutcomeWords|txns/(TransactionFetch|LostMarkers)|input/).*)");
 
   /** These hide a name, or hold none although they are made from private text. */
   private static final Pattern HARMLESS =

@@ -31,7 +31,6 @@ import org.logdiff.analysis.advice.plan.Nodes;
 import org.logdiff.analysis.advice.plan.Phase;
 import org.logdiff.analysis.advice.plan.Provision;
 import org.logdiff.analysis.advice.plan.Target;
-import org.logdiff.analysis.diagnosis.assess.KindMeaning;
 import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.evidence.words.Words;
@@ -242,7 +241,7 @@ record ClusterWords(Subject subject) {
     if (findings.stream().anyMatch(each -> each.kind() == FindingKind.START_LOSES_RECORDS)) {
       return "a start would lose records of " + what;
     }
-    return findings.stream().anyMatch(each -> KindMeaning.isOfStart(each.kind()))
+    return subject.targets().stream().anyMatch(Target::isSimulatedStartUnsafe)
         ? "a start would fail"
         : "records of " + what + " may be missing from its files";
   }
