@@ -41,6 +41,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Otherwise Maven takes Spark's, which are older than Jackson 3 needs. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-sql_2.13</artifactId>
       <version>4.3.0</version>
@@ -84,12 +89,13 @@
             <configuration>
               <outputFile>${project.build.directory}/logdiff-spark.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
-              <!-- The codecs, Jackson's annotations and SnakeYAML are those of Spark, which has no Jackson 3. Apache Commons is our own copy, so that its version does not depend on Spark's. -->
+              <!-- The codecs and SnakeYAML are those of Spark, which has no Jackson 3. Apache Commons and Jackson's annotations are our own copies, so that their versions do not depend on Spark's. -->
               <artifactSet>
                 <includes>
                   <include>org.logdiff:*</include>
                   <include>com.dynatrace.hash4j:*</include>
                   <include>tools.jackson.core:*</include>
+                  <include>com.fasterxml.jackson.core:jackson-annotations</include>
                   <include>info.picocli:*</include>
                   <include>org.jline:jline-terminal</include>
                   <include>org.apache.commons:commons-compress</include>
@@ -102,6 +108,10 @@
                 <relocation>
                   <pattern>org.apache.commons</pattern>
                   <shadedPattern>org.logdiff.shaded.commons</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml.jackson.annotation</pattern>
+                  <shadedPattern>org.logdiff.shaded.jackson.annotation</shadedPattern>
                 </relocation>
               </relocations>
               <filters>
