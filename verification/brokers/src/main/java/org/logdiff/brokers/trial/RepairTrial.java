@@ -242,7 +242,8 @@ public final class RepairTrial {
     tools.start("bash all.sh").ends(0, "Nothing was changed");
     before.expectIn(stage.control(), "after a run without --execute");
 
-    Hold hold = new Hold(work, "taken-out1");
+    // The first batch has only the smallest partition, and the second has all others.
+    Hold hold = new Hold(work, "taken-out2");
     Running script = tools.start(hold.variable() + "bash all.sh --execute");
     if (!hold.isReachedBy(script)) {
       // A plan that rests on the operator's statement saves broker 2's values, and the stuck

@@ -75,7 +75,11 @@ record WayBackHistory(Stage stage, WayBackTopics topics) {
       write(WITH_UNCLEAN_ELECTION, List.of(key + " neighbour"), "value");
     }
     topics.roll(COMPACTED);
-    write(COMPACTED, DELETED, "deleted");
+    for (String key : DELETED) {
+      write(COMPACTED, List.of(key), "deleted");
+      // Without these, two replicas could have lost the same segment, and no deletion is proven.
+      write(WITH_LOST_SEGMENT, List.of(key + " neighbour"), "value");
+    }
     topics.roll(COMPACTED);
     for (String topic : WITH_MISSED_MARKER) {
       topics.begin(topic, OF_TRANSACTION, "open");

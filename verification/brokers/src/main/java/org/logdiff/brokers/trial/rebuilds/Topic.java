@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -49,7 +50,8 @@ final class Topic {
     settings.putAll(more);
     site.control.createTopic(name, Map.of(0, replicas), settings);
     write(keys("live", 20), "value");
-    write(GONE, "value");
+    // A plan asks about consecutive keys, because a lost segment leaves the same files.
+    write(GONE.stream().flatMap(key -> Stream.of(key, "beside-" + key)).toList(), "value");
   }
 
   static List<String> keys(String prefix, int count) {
