@@ -307,7 +307,10 @@ public final class TopicConfiguration {
             .filter(change ->
                 !CompactionPause.isPause(change.name(), change.value().orElse("").strip()))
             .toList();
-    return lastOf(key, unpaused, ConfigSetting.Source.TOPIC, null, key.kafkaName(), AT_THE_END)
+    return key.topicNames().stream()
+        .flatMap(name ->
+            lastOf(key, unpaused, ConfigSetting.Source.TOPIC, null, name, AT_THE_END).stream())
+        .findFirst()
         .or(() ->
             described(key).filter(value -> !CompactionPause.isPause(value.setAs(), value.text())))
         .map(ConfigValue::text);

@@ -12,9 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.metadata.ConfigRecord;
+import org.apache.kafka.common.metadata.TopicRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
+import org.logdiff.analysis.evidence.witness.InternalLog;
 import org.logdiff.analysis.evidence.witness.TopicHistory;
 import org.logdiff.format.TopicPartition;
 import org.logdiff.format.disk.EvidenceView;
@@ -103,6 +107,29 @@ Dynamic configs for broker 2 are:
         Optional.of("7"),
         TopicConfiguration.of("foo", given, NO_METADATA, Optional.empty(), false)
             .valueToRestore(ConfigKey.MIN_COMPACTION_LAG_MS));
+  }
+
+  @Test
+  void theValueToRestoreMayBeSetByAStrongerName(@TempDir Path folder) throws Exception {
+    new InternalLog()
+        .metadata(0, 0, new TopicRecord().setName("foo").setTopicId(new Uuid(1, 1)), 0)
+        .metadata(
+            1,
+            0,
+            new ConfigRecord()
+                .setResourceType((byte) 2)
+                .setResourceName("foo")
+                .setName("internal.segment.bytes")
+                .setValue("8192"),
+            0)
+        .writeTo(folder, "__cluster_metadata-0");
+    ClusterMetadataLog metadata =
+        ClusterMetadataLog.read(new EvidenceView(), List.of(folder), Set.of("foo"));
+
+    assertEquals(
+        Optional.of("8192"),
+        TopicConfiguration.of("foo", GivenConfig.NONE, metadata, metadata.topic("foo"), false)
+            .valueToRestore(ConfigKey.SEGMENT_BYTES));
   }
 
   @Test
