@@ -104,6 +104,21 @@ class RealLivesTest {
     assertEquals(List.of(), tally.failedSeeds(), tally.failures::toString);
   }
 
+  /** By its timestamp, the value was written after the outage in which its tombstone was missed. */
+  @Test
+  void aTimestampBeyondTheMetadataLogClearsNoOutage() {
+    String history =
+        """
+        replicas 3 | clocks 259200000 | away 2 | back 2 | k5=v9 | kill 2 | k0=v10 | p2: [k0=- k5=v12]
+        [k1=v14 k5=-] | roll 1 | pass 1 | roll 3 | pass 3 | wait 1000 | fullpass 1 | fullpass 3 | back 2
+        """;
+    RealLife life = RealLife.of(933);
+    assertEquals(
+        List.of(),
+        new WithdrawalCheck(life.with(History.history(life.history().config(), history)))
+            .flaws(Knowledge.METADATA));
+  }
+
   /** Doubt does no harm, so it needs a bound of its own. Who lowers a count lowers its ceiling. */
   @ParameterizedTest
   @Tag(Effort.SLOW)

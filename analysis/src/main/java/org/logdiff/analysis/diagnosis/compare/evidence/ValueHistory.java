@@ -102,9 +102,15 @@ public final class ValueHistory {
     return !absence.isOver() || absence.isBackLater() || absence.untilMs() >= value.timestamp();
   }
 
-  /** An absence without a record of the metadata log has the times of text logs, or of a person. */
-  private static boolean mayBeOfSkewedClock(ClusterWord.Absence absence, KeyRecord value) {
-    return absence.exhibits().isEmpty() && absence.untilMs() + SKEW_MS >= value.timestamp();
+  /**
+   * An absence without a record of the metadata log has the times of text logs, or of a person. A
+   * timestamp beyond the end of that log comes from a producer's wrong clock, or from a time of
+   * which the log knows no outage.
+   */
+  private boolean mayBeOfSkewedClock(ClusterWord.Absence absence, KeyRecord value) {
+    return absence.exhibits().isEmpty()
+        ? absence.untilMs() + SKEW_MS >= value.timestamp()
+        : context.cluster().leadership().lastRecordMs() + SKEW_MS < value.timestamp();
   }
 
   private IntStream holders(KeyRecord value) {
