@@ -52,6 +52,9 @@ import picocli.CommandLine.RunLast;
 final class CommandTree {
   private static final int HELP_WIDTH = 80;
 
+  /** picocli takes no less. */
+  private static final int NARROWEST_HELP_WIDTH = 55;
+
   /** The comparison is the program itself, and has these names for those who expect a command. */
   static final List<String> COMPARISON = List.of("compare", "diff");
 
@@ -204,11 +207,15 @@ final class CommandTree {
     CommandLine tree = new CommandLine(command);
     tree.setExpandAtFiles(false); // a directory may be called @data
     tree.setOverwrittenOptionsAllowed(true); // Innermost refuses two different values
-    tree.setUsageHelpWidth(HELP_WIDTH);
+    tree.setUsageHelpWidth(
+        Math.clamp(console.printable().lineColumns(), NARROWEST_HELP_WIDTH, HELP_WIDTH));
     tree.setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
     tree.setOut(console.out());
     tree.setErr(new PrintWriter(console.err(), true));
     tree.setExecutionStrategy(new Innermost(console));
+    if (command instanceof CompareCommand) {
+      new ComparisonHelp().replaceOptionsOf(tree);
+    }
     return tree;
   }
 

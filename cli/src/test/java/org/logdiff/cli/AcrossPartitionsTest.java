@@ -50,7 +50,8 @@ class AcrossPartitionsTest {
     assertEquals(got.keySet(), told.keySet());
     got.forEach((group, hasGot) -> assertEquals(hasGot, told.get(group).equals("has-read"), group));
     assertEquals("not-yet", told.get("behind"));
-    assertEquals("spared", told.get("early"));
+    // It has no members, so no record would show that it has read from the beginning again.
+    assertEquals("may-have-read", told.get("early"));
   }
 
   @Test

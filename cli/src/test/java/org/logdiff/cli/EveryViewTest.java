@@ -675,7 +675,7 @@ class EveryViewTest {
     words.add(
         isExact
             ? "at offset " + truth.offset()
-            : "within offsets " + facts.at("/offsets/0") + "-" + facts.at("/offsets/1"));
+            : " " + facts.at("/offsets/0") + "-" + facts.at("/offsets/1"));
     words.add(
         truth
             .transaction()

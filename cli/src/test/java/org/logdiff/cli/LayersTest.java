@@ -49,6 +49,7 @@ class LayersTest {
           Map.entry("report.Coverage", "evidence"),
           Map.entry("report.Exhibit", "evidence"),
           Map.entry("report.ExhibitContent", "evidence"),
+          Map.entry("report.GroupJoin", "evidence"),
           Map.entry("report.NotExamined", "evidence"),
           Map.entry("report.OffsetRange", "evidence"),
           Map.entry("report.ReplicaSummary", "evidence"));

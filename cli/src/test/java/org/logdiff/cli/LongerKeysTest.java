@@ -16,7 +16,7 @@ class LongerKeysTest {
   @ParameterizedTest
   @CsvSource({
     "s3-value, No record has exactly this key, true",
-    "s3, No record with this key, true",
+    "s3, No record has exactly this key, true",
     "s3-val, No record with this key, false"
   })
   void wholeWordsOfAKeyArePointedOut(

@@ -35,7 +35,7 @@ import tools.jackson.databind.ObjectMapper;
 class LossRowsTest {
   private static final Pattern ROW =
       Pattern.compile(
-          "(?m)^  - (?:most likely )?(?:the|\\d+) (tombstone|COMMIT or ABORT|COMMIT|ABORT|transaction).*, (?:at offset|within offsets) (\\d+)(?:-(\\d+))?");
+          "(?m)^  - (?:most likely )?(?:the|\\d+) (tombstone|COMMIT or ABORT|COMMIT|ABORT|transaction).*, (?:at offset|within offsets|probably at offset \\d+, otherwise in) (\\d+)(?:-(\\d+))?");
 
   @TempDir Path folder;
 
@@ -43,7 +43,7 @@ class LossRowsTest {
   void theRowOfAMarkerHasItsLikelyOffset() throws IOException {
     String screen = run("lost-commit-marker-tv0-stopped").replaceAll("\\s+", " ");
 
-    assertTrue(screen.contains("\"payments\", within offsets 8-41, probably at 8"), screen);
+    assertTrue(screen.contains("\"payments\", probably at offset 8, otherwise in 8-41"), screen);
   }
 
   /** The tombstones and markers that the capture program made a broker miss. */
@@ -172,7 +172,7 @@ class LossRowsTest {
 
   @Test
   void nothingIsSaidOfGroupsWhereNoneHasCommitted() {
-    assertFalse(run("lost-group-offsets").contains("No group's committed offset shows"));
+    assertFalse(run("lost-group-offsets").contains("No group's commits or joins show"));
     assertTrue(run("lost-tombstone").contains("Group billing may have stored the deleted key."));
   }
 

@@ -680,7 +680,7 @@ public final class ClusterFetch implements AutoCloseable {
    *
    * @return whether the next read is the first that asks a controller for those records
    */
-  boolean includeOlderMetadata() {
+  public boolean includeOlderMetadata() {
     boolean isFirst = controllers.isPresent() && !needsOlderMetadata;
     needsOlderMetadata = true;
     return isFirst;

@@ -4,9 +4,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.KafkaException;
+import org.logdiff.cli.closing.IncidentFolder;
+import org.logdiff.cli.closing.RepairEvent;
 import org.logdiff.cli.command.Build;
+import org.logdiff.cli.compare.script.RepairPlan;
 import org.logdiff.cli.console.Console;
 import org.logdiff.cli.file.TemporaryFiles;
 import org.logdiff.repair.cluster.ClusterFailure;
@@ -19,6 +23,7 @@ import org.logdiff.repair.run.Stop;
 import org.logdiff.repair.run.Variables;
 import org.logdiff.repair.step.Job;
 import org.logdiff.repair.writer.KeyWriter;
+import tools.jackson.core.JacksonException;
 
 /** The command {@code apply}, with which a script starts the program. */
 final class Apply {
@@ -55,7 +60,7 @@ final class Apply {
         }
         try (Run run = new Run(file, arguments, variables, console, outside)) {
           run.log.add(
-              "start",
+              RepairEvent.START,
               "%s@%s runs logdiff-repair %s on the plan %s: %s"
                   .formatted(
                       variables.user(),
@@ -82,6 +87,11 @@ final class Apply {
         job.carryOut();
       } catch (IOException | UncheckedIOException | Stop | ClusterFailure | KafkaException e) {
         run.operator.report(Stop.of(e));
+      }
+      try {
+        job.describeBackups();
+      } catch (IOException | UncheckedIOException _) {
+        // As after a signal. The closing report then says that no backup was compared.
       }
       int status = run.operator.omissions() == 0 ? 0 : 1;
       ending = "status " + status;
@@ -120,8 +130,25 @@ final class Apply {
     } finally {
       run.log.add("end", with);
       run.log.inWords().ifPresent(run.operator::say);
+      close();
       run.operator.sayLastLine();
       run.releaseLock();
+    }
+  }
+
+  /** The repair stands without these files, so a failure does not change the exit status. */
+  private void close() {
+    IncidentFolder folder = new IncidentFolder(run.folder.path());
+    try {
+      if (run.plan.kind() == RepairPlan.Kind.PLAN
+          && run.log.file().equals(Optional.of(folder.path().resolve(IncidentFolder.LOG)))
+          && folder.close(Build.current().tool(List.of()))) {
+        run.operator.say(
+            "For the ticket, %s has %s and %s. They have no keys or values."
+                .formatted(folder.path(), IncidentFolder.PAGE, IncidentFolder.CLOSING));
+      }
+    } catch (IOException | JacksonException e) {
+      run.operator.warn("The closing report was not written: " + e.getMessage());
     }
   }
 }

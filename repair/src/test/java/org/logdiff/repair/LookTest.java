@@ -131,7 +131,10 @@ class LookTest {
               "backup.disputed-keys.txt",
               "backup.disputed-values.journal",
               "backup.disputed-values.jsonl",
+              "backup.incident.json",
               "backup.partitions",
+              "closing.html",
+              "closing.json",
               "repair.log"),
           files
               .map(each -> each.getFileName().toString().replaceFirst("change-\\w+", "change"))

@@ -234,7 +234,10 @@ class PlanScriptTest {
     assertTrue(bar.settings.containsKey(MIN_LAG));
     assertFalse(foo.settings.containsKey(MIN_LAG));
     assertEquals(List.of(2, 1, 3), foo.replicas);
-    assertTrue(cluster.calls.stream().noneMatch(call -> call.matches("logdiff compare.*bar-0.*")));
+    assertTrue(
+        cluster.calls.stream()
+            .noneMatch(
+                call -> call.matches("logdiff compare.*bar-0.*") && !call.contains("--incident")));
 
     tools.write(
         "second",

@@ -160,11 +160,11 @@ class WayBackTest {
   }
 
   @Test
-  void theLastComparisonOfAScriptRepeatsTheStatements() throws Exception {
+  void theComparisonsOfAScriptRepeatTheStatements() throws Exception {
     repair("script", "no\n");
 
     assertEquals(
-        List.of(true),
+        List.of(true, true), // for the incident document, and after the repair
         incident.cluster.calls.stream()
             .filter(call -> call.contains("--require-all-replicas"))
             .map(call -> call.contains("--away=2 --no-unclean-election"))

@@ -14,6 +14,7 @@ import org.logdiff.analysis.diagnosis.assess.CitedFindings;
  * @param statement the times and the leader that show it for the first of the findings; without the
  *     group's name
  * @param lag only for a group that is held up; else null
+ * @param joins the first changes of the group's members after which it may have read the records
  */
 public record GroupStanding(
     String group,
@@ -25,14 +26,16 @@ public record GroupStanding(
     long atMs,
     String statement,
     Lag lag,
-    List<Exhibit> exhibits) {
+    List<Exhibit> exhibits,
+    List<GroupJoin> joins) {
   /** What no committed offset shows. */
   public static final String CAVEAT =
-      "Committed offsets do not show seeks, groups that never commit, commits that were compacted away, reads from followers, the isolation level, or what the application did with the records.";
+      "Committed offsets and joins do not show the seeks of a running consumer, groups that never commit, commits that were compacted away, reads from followers, the isolation level, or what the application did with the records.";
 
   public GroupStanding {
     fingerprints = CitedFindings.copyOf(fingerprints);
     exhibits = List.copyOf(exhibits);
+    joins = List.copyOf(joins);
   }
 
   /** The gravest first. */
@@ -48,7 +51,9 @@ public record GroupStanding(
     MAY_MISS_TOMBSTONE,
     /** Its position lies before them: it can still be spared. */
     NOT_YET,
-    /** It has passed them while another replica led. */
+    /**
+     * It has passed them while another replica led, and no member has joined while this one did.
+     */
     SPARED
   }
 
@@ -66,6 +71,22 @@ public record GroupStanding(
         atMs,
         statement,
         lag,
+        others,
+        joins);
+  }
+
+  public GroupStanding withJoins(List<GroupJoin> others) {
+    return new GroupStanding(
+        group,
+        isShareGroup,
+        standing,
+        replica,
+        fingerprints,
+        position,
+        atMs,
+        statement,
+        lag,
+        exhibits,
         others);
   }
 }

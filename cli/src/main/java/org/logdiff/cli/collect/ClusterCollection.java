@@ -110,6 +110,9 @@ public final class ClusterCollection {
       if (!forRepair.firstOffsets().isEmpty()) {
         evidence.fetch().runFrom(forRepair.firstOffsets());
       } else {
+        if (!forRepair.needsSecondRead()) {
+          evidence.fetch().includeOlderMetadata(); // otherwise the second read asks for it
+        }
         evidence.fetch().run();
       }
       if (forRepair.needsSecondRead()) {

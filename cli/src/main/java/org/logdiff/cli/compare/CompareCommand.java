@@ -25,6 +25,7 @@ import org.logdiff.analysis.evidence.replica.Unreadable;
 import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
 import org.logdiff.analysis.report.ComparisonReport;
 import org.logdiff.analysis.report.NotExamined;
+import org.logdiff.analysis.report.Verdict;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.command.VersionText;
@@ -316,6 +317,13 @@ public final class CompareCommand extends ConsoleCommand {
               keys,
               start,
               detail);
+      if ((output.wantsJson() || incident != null || pages.wantsReport())
+          && detail != TextLength.QUIET
+          && stateFile.isEmpty()
+          && result.report().verdict() != Verdict.CONSISTENT) {
+        console.advise(
+            "The fetched replicas are not kept. To keep evidence that can be verified, compare the copies of logdiff collect --whole, or keep the folder of the repair.");
+      }
       FormOptions.writeTo(
           outcomeFile,
           console,

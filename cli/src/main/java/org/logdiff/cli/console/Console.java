@@ -95,10 +95,8 @@ public final class Console {
         errIsTerminal,
         new Printable(
             unicode,
-            outIsTerminal && environment.getOrDefault("COLUMNS", "").matches("\\d{1,4}")
-                ? Integer.parseInt(environment.get("COLUMNS"))
-                : 0,
-            lineColumns(outIsTerminal, environment.getOrDefault("LOGDIFF_WIDTH", ""))),
+            screenColumns(outIsTerminal, environment),
+            lineColumns(outIsTerminal, environment)),
         Map.copyOf(environment),
         in,
         inIsTerminal,
@@ -106,10 +104,21 @@ public final class Console {
         new EvidenceView());
   }
 
+  private static int screenColumns(boolean outIsTerminal, Map<String, String> environment) {
+    return outIsTerminal && environment.getOrDefault("COLUMNS", "").matches("\\d{1,4}")
+        ? Integer.parseInt(environment.get("COLUMNS"))
+        : 0;
+  }
+
   /** What is piped is not wrapped, so that grep finds whole sentences and paths. */
-  private static int lineColumns(boolean outIsTerminal, String wanted) {
+  private static int lineColumns(boolean outIsTerminal, Map<String, String> environment) {
+    String wanted = environment.getOrDefault("LOGDIFF_WIDTH", "");
     if (wanted.matches("\\d{1,4}")) {
       return Math.max(NARROWEST_COLUMNS, Integer.parseInt(wanted));
+    }
+    int screen = screenColumns(outIsTerminal, environment);
+    if (screen > 0) {
+      return Math.clamp(screen, NARROWEST_COLUMNS, Printable.USUAL_LINE_COLUMNS);
     }
     return outIsTerminal ? Printable.USUAL_LINE_COLUMNS : Printable.UNWRAPPED;
   }

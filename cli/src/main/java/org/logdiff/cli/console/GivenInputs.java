@@ -216,6 +216,14 @@ public final class GivenInputs {
     return options.stream().anyMatch(option -> option.name().equals(CLUSTER));
   }
 
+  /** The value of an option that says where the evidence is. */
+  public Optional<String> valueOf(String name) {
+    return options.stream()
+        .filter(option -> option.name().equals(name))
+        .map(Option::value)
+        .findFirst();
+  }
+
   /** The statements that a comparison of the running cluster repeats. */
   public List<String> statementsForCluster() {
     return options.stream()

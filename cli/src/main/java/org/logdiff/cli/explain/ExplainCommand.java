@@ -31,12 +31,12 @@ import picocli.CommandLine.Spec;
       "Also how it happens, how to confirm it by hand, and what not to conclude."
     },
     synopsisHeading = "Usage: ",
-    customSynopsis = {"logdiff explain ID...", "       logdiff explain [WORD...]"},
+    customSynopsis = {"logdiff explain FINDING_ID...", "       logdiff explain [WORD...]"},
     parameterListHeading = "%nFindings:%n",
     optionListHeading = "%nOptions:%n")
 public final class ExplainCommand implements Callable<Integer> {
   @Parameters(
-      paramLabel = "ID",
+      paramLabel = "FINDING_ID",
       arity = "0..*",
       description =
           "The id of a finding, such as lost-tombstone; or words, to list the findings whose pages have them all.")

@@ -60,7 +60,9 @@ public record KeyHistoryJson(
                     history.partition(),
                     /* key= */ KeyJson.of(
                         keys.inPartition(history.partition(), new KeyEvidence(history.key())),
-                        keys),
+                        keys,
+                        history.partition(),
+                        List.of()),
                     /* agree= */ history.endsAlike(),
                     /* replicas= */ history.replicas().stream()
                         .map(replica -> replica(history, replica, keys, showsValues))

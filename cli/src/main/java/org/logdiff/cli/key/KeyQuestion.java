@@ -37,6 +37,7 @@ import org.logdiff.cli.key.cause.Answer;
 import org.logdiff.cli.key.cause.AnswerWords;
 import org.logdiff.cli.key.cause.ComparisonWords;
 import org.logdiff.cli.key.cause.GroupOffsetWords;
+import org.logdiff.cli.key.cause.KeyForms;
 import org.logdiff.cli.key.cause.LongerKeys;
 import org.logdiff.cli.key.cause.MissingReplicaWords;
 import org.logdiff.cli.key.cause.ReaderWords;
@@ -55,7 +56,7 @@ final class KeyQuestion {
   private static final int MOST_OBJECTIONS = 3;
 
   private final KeyInquiry inquiry;
-  private final KeyForm.Reader forms;
+  private final KeyForms forms;
   private final Optional<Bytes> typed;
   private final PartitionSelection selection;
   private final Optional<LongerKeys> longer;
@@ -71,16 +72,15 @@ final class KeyQuestion {
    * @param typed the key, if it was given as text
    */
   KeyQuestion(
-      KeyInquiry inquiry,
-      KeyForm.Reader forms,
-      Optional<Bytes> typed,
-      PartitionSelection selection) {
+      KeyInquiry inquiry, KeyForms forms, Optional<Bytes> typed, PartitionSelection selection) {
     this.selection = selection;
     this.inquiry = inquiry;
     this.forms = forms;
     this.typed = typed;
     longer = typed.map(LongerKeys::new);
-    longer.ifPresent(keys -> inquiry.showKeysTo(keys::note));
+    longer.ifPresent(keys ->
+        inquiry.showKeysTo(
+            (partition, key) -> keys.note(partition, forms.readable(partition.topic(), key))));
   }
 
   /** The tombstone may be in any partition of the key's topic, also in one that is not selected. */

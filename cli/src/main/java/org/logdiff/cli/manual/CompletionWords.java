@@ -11,7 +11,7 @@ public final class CompletionWords {
   /** Empty if there is no list, or none that fits every place. */
   public static List<String> of(String label) {
     return switch (label) {
-      case "ID" -> Arrays.stream(FindingKind.values()).map(FindingKind::id).toList();
+      case "FINDING_ID" -> Arrays.stream(FindingKind.values()).map(FindingKind::id).toList();
       case "KIND" -> List.of("data", "marker", "tombstone", "empty", "damaged");
       case "WHEN" -> List.of("auto", "always", "never");
       case "HOW" -> List.of("auto", "none", "string", "hex", "json", "int64");

@@ -253,7 +253,7 @@ public record RiskJson(
           record.offset(),
           /* key= */ record.key() == null
               ? null
-              : KeyJson.of(keys.inPartition(partition, record.key()), keys),
+              : KeyJson.of(keys.inPartition(partition, record.key()), keys, partition, List.of()),
           record.producerId(),
           record.isLastCopy(),
           /* earliestRemovalMs= */ orNever(record.earliestRemovalMs()),

@@ -19,10 +19,12 @@ final class CandidateWords {
 
   private final ShellSession session;
   private final ShellTree tree;
+  private final CandidateNames names;
 
   CandidateWords(ShellSession session, ShellTree tree) {
     this.session = session;
     this.tree = tree;
+    names = new CandidateNames(session);
   }
 
   /**
@@ -59,6 +61,10 @@ final class CandidateWords {
       case "CHOICE" -> SetCommand.choices(before.get(1));
       case "THING" -> ShowCommand.words();
       case "FINDING" -> findings();
+      case "ID" ->
+          before.getLast().equals("--transactional-id") ? names.transactionalIds() : List.of();
+      case "KEY", "WORD" -> names.keysAndGroups();
+      case "TEXT" -> before.getLast().equals("key") ? names.keysAndGroups() : List.of();
       case "COMMAND" -> tree.names();
       default -> CompletionWords.of(label);
     };
@@ -117,28 +123,28 @@ final class CandidateWords {
         prefix.isEmpty()
             ? List.of(session.position())
             : session.places().all(session.position(), prefix);
-    List<String> names = new ArrayList<>();
-    from.forEach(position -> children(position, names));
+    List<String> entries = new ArrayList<>();
+    from.forEach(position -> children(position, entries));
     if (prefix.isEmpty() && session.position().broker().isPresent()) {
-      session.holdings().brokers().forEach(broker -> names.add(broker + "/"));
+      session.holdings().brokers().forEach(broker -> entries.add(broker + "/"));
     }
     if (prefix.isEmpty() && !word.isEmpty()) {
-      session.holdings().partitions().forEach(partition -> names.add(partition.toString()));
+      session.holdings().partitions().forEach(partition -> entries.add(partition.toString()));
     }
-    return names.stream().map(name -> prefix + name).distinct().toList();
+    return entries.stream().map(name -> prefix + name).distinct().toList();
   }
 
-  private void children(Position position, List<String> names) {
+  private void children(Position position, List<String> entries) {
     if (position.broker().isEmpty()) {
-      session.holdings().brokers().forEach(broker -> names.add(broker + "/"));
+      session.holdings().brokers().forEach(broker -> entries.add(broker + "/"));
     }
     if (position.partition().isEmpty()) {
       session.holdings().held().replicas().stream()
           .filter(replica ->
               position.broker().map(session.holdings().placeOf(replica)::equals).orElse(true))
-          .forEach(replica -> names.add(replica.partition().toString()));
+          .forEach(replica -> entries.add(replica.partition().toString()));
     } else if (position.broker().isPresent() && position.file().isEmpty()) {
-      names.addAll(session.places().files(position));
+      entries.addAll(session.places().files(position));
     }
   }
 }

@@ -1,9 +1,12 @@
 package org.logdiff.cli.shell;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -13,12 +16,14 @@ import org.logdiff.analysis.inspect.KeyFilter;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogExtent;
 import org.logdiff.analysis.inspect.LogSteps;
+import org.logdiff.analysis.inspect.RecordFilter;
 import org.logdiff.analysis.inspect.RecordKind;
 import org.logdiff.analysis.inspect.ValueDecoder;
 import org.logdiff.cli.inspect.Decoder;
 import org.logdiff.cli.inspect.HeaderFilter;
 import org.logdiff.cli.option.NearMiss;
 import org.logdiff.cli.output.key.KeyArgument;
+import org.logdiff.format.Bytes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,6 +47,7 @@ import picocli.CommandLine.Parameters;
       "  find header trace-id=4bf92f35",
     })
 final class FindCommand extends ShowingCommand {
+  private static final int MOST_LONGER_KEYS = 10;
   private static final List<String> WITH_TEXT = List.of("key", "value", "header");
 
   @Parameters(
@@ -88,6 +94,9 @@ final class FindCommand extends ShowingCommand {
               ? "find " + sought + " needs a " + sought
               : "unexpected argument '" + text + "'");
     }
+    if (sought.equals("key") && session().position().partition().isEmpty()) {
+      return runner.run(List.of("key", "--", text));
+    }
     long from = from();
     Steps steps = new Steps(session());
     return switch (sought) {
@@ -95,7 +104,14 @@ final class FindCommand extends ShowingCommand {
       case "marker" -> record(steps, from, RecordKind.MARKER);
       case "key" -> {
         KeyFilter key = key();
-        yield search(steps, from, (log, beyond, isBack) -> log.record(beyond, isBack, key));
+        try {
+          yield search(steps, from, (log, beyond, isBack) -> log.record(beyond, isBack, key));
+        } catch (NotHere e) {
+          if (steps.nearest(false, log -> log.record(-1, false, key)).isPresent()) {
+            throw e;
+          }
+          yield longerKeys(steps, e.getMessage());
+        }
       }
       case "value" -> value(steps, from);
       case "header" -> {
@@ -123,8 +139,40 @@ final class FindCommand extends ShowingCommand {
       found.ifPresent(any ->
           session().say("This is the " + (back ? "first" : "last") + " record with this key."));
     }
-    return steps.go(
-        found, "there is no record with this key here; 'help find' lists the other searches");
+    String none = "there is no record with this key here; 'help find' lists the other searches";
+    return found.isPresent() ? steps.go(found, none) : longerKeys(steps, none);
+  }
+
+  /** People know an id, and not the key's bytes. Shows the first record of a few keys. */
+  private int longerKeys(Steps steps, String otherwise) throws NotHere, IOException {
+    List<Steps.Found> found = new ArrayList<>();
+    if (KeyArgument.text(text).isPresent()) {
+      KeyFilter containing =
+          KeyArgument.parse(
+              "/" + Pattern.quote(text) + "/", Optional.empty(), session().settings().decoder());
+      Set<Optional<Bytes>> keys = new HashSet<>();
+      RecordFilter isNew =
+          (topic, record) -> containing.matches(topic, record) && !keys.contains(record.key());
+      while (found.size() < MOST_LONGER_KEYS) {
+        long beyond = found.isEmpty() ? -1 : found.getLast().entry().offset();
+        Optional<Steps.Found> next = steps.nearest(false, log -> log.record(beyond, false, isNew));
+        if (next.isEmpty()) {
+          break;
+        }
+        found.add(next.get());
+        keys.add(((Item.LogRecord) next.get().entry().item()).record().key());
+      }
+    }
+    if (!found.isEmpty()) {
+      session()
+          .say(
+              "No key equals this text. "
+                  + (found.size() == 1
+                      ? "This is the first record of the key that contains it:"
+                      : "These are the first records of %s keys that contain it:"
+                          .formatted(found.size() == MOST_LONGER_KEYS ? "some" : "the")));
+    }
+    return steps.go(found, otherwise);
   }
 
   private interface Search {

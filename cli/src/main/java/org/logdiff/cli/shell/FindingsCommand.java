@@ -325,7 +325,7 @@ final class FindingsCommand extends ShowingCommand {
     Finding finding = numbered.finding();
     List<String> parts = new ArrayList<>();
     if (finding.offset() != null && !finding.hasAssumedPlace()) {
-      parts.add("at " + finding.offset());
+      parts.add("offset " + finding.offset());
     } else if (!numbered.citedOffsets().isEmpty()) {
       parts.add((finding.key() != null ? "offset " : "data at ") + numbered.citedOffsets().get(0));
     } else if (!finding.candidateOffsets().isEmpty()) {
@@ -334,7 +334,7 @@ final class FindingsCommand extends ShowingCommand {
     if (finding.key() != null) {
       shownKey(finding).ifPresent(parts::add);
     } else if (finding.producerId() != null) {
-      parts.add("p" + finding.producerId());
+      parts.add("producer " + finding.producerId());
     }
     return parts.isEmpty()
         ? Objects.requireNonNullElse(finding.replica(), "all replicas")

@@ -1,19 +1,30 @@
 package org.logdiff.cli.shell;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.replica.Unreadable;
+import org.logdiff.analysis.evidence.replica.select.PartitionSelection;
+import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.console.ColorMode;
 import org.logdiff.cli.console.Console;
+import org.logdiff.cli.input.cluster.FetchedEvidence;
 import org.logdiff.cli.inspect.Decoder;
+import org.logdiff.cli.option.ClusterOptions;
 import org.logdiff.cli.option.ColorWord;
 import org.logdiff.cli.option.Moment;
 import org.logdiff.cli.option.OnePartitionOptions;
 import org.logdiff.cli.option.PartitionNames;
+import org.logdiff.cli.option.ReadingOptions;
 import org.logdiff.cli.option.SchemaOptions;
+import org.logdiff.live.Confirmation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,7 +43,8 @@ import picocli.CommandLine.Parameters;
     synopsisHeading = "Usage: ",
     customSynopsis = {
       "logdiff shell DIR... [-c COMMANDS]... [--partition T-P] [--show-keys]",
-      "                     [--show-values] [--schemas PATH] [--at TIME] [--echo] ..."
+      "                     [--show-values] [--schemas PATH] [--at TIME] [--echo] ...",
+      "       logdiff shell --bootstrap-server HOST:PORT [--topic GLOB]... ..."
     },
     parameterListHeading = "%nDirectories:%n",
     optionListHeading = "%nOptions:%n",
@@ -54,7 +66,7 @@ import picocli.CommandLine.Parameters;
 public final class ShellCommand extends ConsoleCommand {
   @Parameters(
       paramLabel = "DIR",
-      arity = "1..*",
+      arity = "0..*",
       description =
           "A broker's log dir, several of one broker joined by commas, or a partition"
               + " directory. One broker is enough.")
@@ -78,15 +90,21 @@ public final class ShellCommand extends ConsoleCommand {
       names = {"-p", "--partition"},
       preprocessor = PartitionNames.LeadingHyphen.class,
       paramLabel = "T-P",
-      description = "Start in this partition: foo-0, foo:0, or 0 with --topic foo.")
-  private String partition;
+      description =
+          "Start in this partition: foo-0, foo:0, or 0 with --topic foo. Of a running cluster, fetch only the given ones.")
+  private List<String> partitions = new ArrayList<>();
 
   @Option(
       names = {"-t", "--topic"},
       preprocessor = PartitionNames.LeadingHyphen.class,
       paramLabel = "TOPIC",
-      description = "The topic, if --partition is only a number.")
-  private String topic;
+      description =
+          "The topic, if --partition is only a number. Of a running cluster, fetch only the given ones; * and ? are wildcards.")
+  private List<String> topics = new ArrayList<>();
+
+  @Mixin private ClusterOptions cluster;
+
+  @Mixin private ReadingOptions reading;
 
   @Option(
       names = {"-k", "--show-keys"},
@@ -128,6 +146,66 @@ public final class ShellCommand extends ConsoleCommand {
 
   @Override
   public Integer call() {
+    if (cluster.isGiven(spec.commandLine())) {
+      return browseCluster();
+    }
+    if (directories.isEmpty()) {
+      throw problem(
+          "no directories given: name a broker's log dir, or --bootstrap-server HOST:PORT");
+    }
+    if (Set.copyOf(partitions).size() > 1 || Set.copyOf(topics).size() > 1) {
+      throw problem("the shell starts in one partition, so give --partition and --topic once");
+    }
+    return browse(
+        directories,
+        brokers(directories),
+        OnePartitionOptions.read(
+            partitions.stream().findFirst().orElse(null),
+            topics.stream().findFirst().orElse(null),
+            spec.commandLine()));
+  }
+
+  /** As in the comparison, a finding counts only if a second read confirms it. */
+  private int browseCluster() {
+    PartitionSelection selection = PartitionNames.read(partitions, topics, spec.commandLine());
+    List<List<Path>> given = brokers(directories);
+    try (FetchedEvidence fetched =
+        FetchedEvidence.of(
+            console,
+            spec.commandLine(),
+            cluster,
+            FetchedEvidence.plan(console.view(), cluster, selection, given))) {
+      if (cluster.wantsEstimate()) {
+        return fetched.print(fetched.fetch().estimate());
+      }
+      fetched.showing(() -> {
+        fetched.fetch().run();
+        Confirmation.run(
+            console.view(),
+            fetched.fetch(),
+            FetchedEvidence.comparison(given, Runtime.getRuntime().availableProcessors()));
+        return null;
+      });
+      fetched
+          .fetch()
+          .notes()
+          .forEach(note -> console.advise("Not fetched: " + note.what() + ": " + note.why()));
+      console.advise(
+          "The shell shows the replicas as they were at %s. The copies are removed when you leave it."
+              .formatted(Times.readable(System.currentTimeMillis())));
+      List<Path> copies = fetched.fetch().directories();
+      return browse(
+          Stream.concat(directories.stream(), copies.stream().map(Path::toString)).toList(),
+          Stream.concat(given.stream(), copies.stream().map(List::of)).toList(),
+          selection.partitions().size() == 1 && selection.topicGlobs().isEmpty()
+              ? Optional.of(selection.partitions().getFirst())
+              : Optional.empty());
+    } catch (IOException e) {
+      return refuse(Unreadable.why(e));
+    }
+  }
+
+  private int browse(List<String> arguments, List<List<Path>> brokers, Optional<String> partition) {
     return new ShellStart(
             console,
             programCommands.apply(spec),
@@ -135,16 +213,10 @@ public final class ShellCommand extends ConsoleCommand {
                 showKeys,
                 showValues,
                 Decoder.AUTO,
-                new Settings.Schemas(
-                    schemas.decoder(console, brokers(directories)), schemas.arguments()),
+                new Settings.Schemas(schemas.decoder(console, brokers), schemas.arguments()),
                 color,
                 Optional.ofNullable(at)),
             echo)
-        .run(
-            directories,
-            brokers(directories),
-            place,
-            OnePartitionOptions.read(partition, topic, spec.commandLine()),
-            commands);
+        .run(arguments, brokers, place, partition, commands);
   }
 }

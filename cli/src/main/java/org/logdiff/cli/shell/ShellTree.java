@@ -2,6 +2,7 @@ package org.logdiff.cli.shell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -15,18 +16,33 @@ import picocli.CommandLine.UnmatchedArgumentException;
 final class ShellTree {
   private static final Set<String> HELP_WORDS = Set.of("help", "--help", "-h");
 
-  @Command(
-      name = "",
-      synopsisHeading = "Usage: ",
-      customSynopsis = "COMMAND [ARGUMENT...]; 'help COMMAND' tells more of one",
-      commandListHeading = "%nCommands:%n",
-      footerHeading = "%n",
-      footer = {
-        "A command without a directory uses those of the session, or the current",
-        "place. ';' separates commands, '#' begins a comment, TAB completes.",
-        "'inspect *.txnindex' decodes the transaction indexes, as any other file.",
-        "'> FILE' saves a command's output. Ctrl-C stops a command, 'q' leaves."
-      })
+  /** One screen of a small terminal. {@code ShellHelpTest} checks that it names every command. */
+  private static final String HELP =
+      """
+      Begin with 'findings'. 'help COMMAND' explains a command.
+
+        findings, finding N   what is wrong, and one finding
+        around, why, txn      an offset on all replicas, why it is
+                              there or gone, and its transaction
+        batches, markers      lists from the current offset on
+        next, prev, goto      moves within a log
+        find, key             a key or value; a key's history
+        show, hex             a record or a batch, and its bytes
+        ls, cd                brokers, partitions and files
+        set                   shows keys and values
+        mark, note, export    places and notes for your report
+        diff, compare         the verdict and the plan
+        history, clear, exit, quit, help
+
+      As in logdiff: inspect, txns, clean, risk, start, check,
+      usage, explain, verify-evidence, schema. Without a
+      directory, they use the session's, or the current place.
+
+      ';' separates commands, '#' begins a comment, TAB completes.
+      '> FILE' saves a command's output. Ctrl-C stops a command.
+      """;
+
+  @Command(name = "")
   private static final class Root {}
 
   private final ShellSession session;
@@ -59,6 +75,10 @@ final class ShellTree {
   /** The tree as far as words name it. */
   CommandLine of(List<String> words) {
     CommandLine tree = base.settled(new Root(), session.console());
+    tree.getCommandSpec()
+        .usageMessage()
+        .sectionKeys(List.of("shell"))
+        .sectionMap(Map.of("shell", _ -> HELP));
     boolean isWhole = HELP_WORDS.stream().anyMatch(words::contains);
     for (String name : names()) {
       if (isWhole || words.contains(name)) {

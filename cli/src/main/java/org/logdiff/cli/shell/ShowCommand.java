@@ -1,12 +1,17 @@
 package org.logdiff.cli.shell;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
+import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
 import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.report.Exhibit;
+import org.logdiff.cli.output.text.Phrases;
+import org.logdiff.format.batch.RecordBatchHeader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -16,7 +21,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Shows the batch or the record at an offset.",
       "'show N' shows finding N directly after 'findings' and outside a partition, and otherwise the record at offset N.",
-      "Does so for each broker at the current place, like inspect with --offsets."
+      "Does so for each broker at the current place. A record that the replicas agree on is shown once."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = "show [batch | record] [OFFSET]")
@@ -76,13 +81,21 @@ final class ShowCommand extends ShowingCommand {
     session.move(session.position().at(here));
     long offset = given == null ? citedInstead(session, here).orElse(here) : here;
     List<String> words = new ArrayList<>(List.of("inspect"));
+    Map<List<?>, List<String>> brokersByRecord = new LinkedHashMap<>();
     for (HeldReplica replica : session.replicas()) {
       LogSteps log = session.steps(replica);
       Optional<LogEntry> there = log.at(offset);
 
       if (there.isPresent()) {
         session.record().see(replica, there.get());
-        words.add(session.place(replica).toString());
+        List<String> alike =
+            options.contains("--records") && there.get().item() instanceof Item.LogRecord record
+                ? brokersByRecord.computeIfAbsent(contentOf(record), _ -> new ArrayList<>())
+                : new ArrayList<>();
+        alike.add(replica.broker());
+        if (alike.size() == 1) {
+          words.add(session.place(replica).toString());
+        }
       } else if (options.contains("--batches") && Steps.spanning(log, offset).isPresent()) {
         words.add(session.place(replica).toString());
       } else {
@@ -92,10 +105,28 @@ final class ShowCommand extends ShowingCommand {
     if (words.size() == 1) {
       return DONE;
     }
+    brokersByRecord.values().stream()
+        .filter(alike -> alike.size() > 1)
+        .forEach(
+            alike -> session.say("This record is the same on " + Phrases.brokers(alike) + "."));
     words.add("--offsets");
     words.add(Long.toString(offset));
     words.addAll(options);
     return runner.run(words);
+  }
+
+  private static List<?> contentOf(Item.LogRecord item) {
+    RecordBatchHeader batch = item.batch();
+    return List.of(
+        item.record().key(),
+        item.record().value(),
+        item.record().headers(),
+        item.record().timestamp(),
+        item.record().sequence(),
+        batch.producerId(),
+        batch.producerEpoch(),
+        batch.partitionLeaderEpoch(),
+        batch.isTransactional());
   }
 
   /** A lost record has no bytes, so the first record that its finding cites is shown instead. */

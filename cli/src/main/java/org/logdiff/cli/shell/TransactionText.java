@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.command.compare.HeldReplicas.HeldReplica;
 import org.logdiff.analysis.diagnosis.assess.AffectedTransaction;
@@ -19,10 +20,12 @@ import org.logdiff.analysis.evidence.witness.CoordinatorOutcome;
 import org.logdiff.analysis.evidence.witness.CoordinatorTransaction;
 import org.logdiff.analysis.evidence.witness.TransactionCoordinatorLog;
 import org.logdiff.analysis.evidence.words.Figures;
+import org.logdiff.analysis.evidence.words.PosixShell;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.inspect.Item;
 import org.logdiff.analysis.inspect.LogEntry;
+import org.logdiff.analysis.inspect.LogSteps;
 import org.logdiff.analysis.inspect.Neighbourhood;
 import org.logdiff.analysis.inspect.browse.TransactionBatches;
 import org.logdiff.analysis.report.OffsetRange;
@@ -248,6 +251,7 @@ final class TransactionText {
                 found -> findings.isEmpty() || found.entries().stream().anyMatch(this::isCited));
     Optional<CoordinatorTransaction> ended = endedWithMarker(log);
     List<CoordinatorEntry> entries = all.stream().filter(this::isCited).toList();
+    boolean areOwn = outcome.isPresent() || !entries.isEmpty() || ended.isPresent();
     String lead;
     if (outcome.isPresent()) {
       entries = outcome.get().entries();
@@ -284,6 +288,9 @@ final class TransactionText {
     }
     page.paragraph(0, lead);
     entries(entries);
+    if (areOwn) {
+      otherPartitions(entries);
+    }
     for (String gap : new NotExaminedLines(log.notes()).open()) {
       page.item(0, "Not examined: ", gap);
     }
@@ -327,6 +334,63 @@ final class TransactionText {
             .filter(each -> each.markerTime().filter(time -> time.includes(markerMs)).isPresent())
             .toList();
     return matching.size() == 1 ? Optional.of(matching.get(0)) : Optional.empty();
+  }
+
+  /** Compaction may have left no other trace of them than the coordinator's list. */
+  private void otherPartitions(List<CoordinatorEntry> entries) throws IOException {
+    // With transaction.version=2, the entries that end a transaction have the next one's epoch.
+    Set<Short> epochs =
+        Stream.concat(
+                transaction.batches().stream().map(RecordBatchHeader::producerEpoch),
+                entries.stream().limit(1).map(CoordinatorEntry::producerEpoch))
+            .collect(Collectors.toSet());
+    Map<String, List<String>> byFate = new TreeMap<>();
+    entries.stream()
+        .flatMap(entry -> entry.state().partitions().stream())
+        .filter(other -> !other.equals(partition))
+        .distinct()
+        .sorted()
+        .forEach(other ->
+            byFate
+                .computeIfAbsent(
+                    fateIn(other, epochs, entries.getFirst().transactionalId()),
+                    _ -> new ArrayList<>())
+                .add(other.toString()));
+    for (Map.Entry<String, List<String>> each : byFate.entrySet()) {
+      page.paragraph(
+          0,
+          "The coordinator also lists "
+              + Words.and(each.getValue())
+              + " for this transaction. "
+              + each.getKey());
+    }
+  }
+
+  private String fateIn(TopicPartition other, Set<Short> epochs, String transactionalId) {
+    List<HeldReplica> replicas = session.holdings().ofPartition(other);
+    if (replicas.isEmpty()) {
+      return "The directories have no replica there.";
+    }
+    boolean[] mayHaveRecords = {false};
+    for (HeldReplica replica : replicas) {
+      LogSteps log = session.steps(replica);
+      log.batchesOf(
+          transaction.producerId(),
+          0,
+          Long.MAX_VALUE,
+          true,
+          batch -> {
+            RecordBatchHeader header = batch.header();
+            mayHaveRecords[0] |=
+                !header.isControl() && !header.isEmpty() && epochs.contains(header.producerEpoch());
+            return !mayHaveRecords[0];
+          });
+      if (mayHaveRecords[0] || !log.failures().isEmpty() || !log.damageMet().isEmpty()) {
+        return "'txns --transactional-id %s' shows the records there."
+            .formatted(PosixShell.word(transactionalId));
+      }
+    }
+    return "No replica has a record of the transaction there any more.";
   }
 
   private boolean isCited(CoordinatorEntry entry) {

@@ -18,6 +18,7 @@ import org.logdiff.analysis.diagnosis.cleaner.table.CleanerTables;
 import org.logdiff.analysis.diagnosis.cleaner.table.TableRequest;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.config.InvalidConfigException;
+import org.logdiff.analysis.evidence.fetched.FetchedReplica;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.clean.CleanedDirectories;
@@ -26,6 +27,7 @@ import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.option.BrokerArgument;
 import org.logdiff.cli.output.cleaner.CleanerGrid;
 import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.format.layout.PartitionDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -54,7 +56,12 @@ final class WhyCommand extends ShowingCommand {
     WhyText text =
         new WhyText(session().console().out(), session().paint(), session().printableForReplicas());
     int status = DONE;
-    if (!showsTable(replicas, asked, text)) {
+    if (areFetched(replicas)) {
+      new EntryView(session()).around(asked, 1, 1);
+      session()
+          .say(
+              "A running broker does not give out its segments and checkpoints, so the cleaners' decisions are known only from the brokers' log dirs.");
+    } else if (!showsTable(replicas, asked, text)) {
       for (HeldReplica replica : replicas) {
         CleaningReport report = replay(replica, asked);
         report.failures().forEach(session().console()::complain);
@@ -109,6 +116,17 @@ final class WhyCommand extends ShowingCommand {
             new RecordKeys(
                     session().console(), replicas.stream().map(HeldReplica::directory).toList())
                 .at(rows.offsets().orElseThrow())));
+    return true;
+  }
+
+  private boolean areFetched(List<HeldReplica> replicas) throws IOException {
+    for (HeldReplica replica : replicas) {
+      Optional<PartitionDirectory> directory =
+          PartitionDirectory.list(session().view(), replica.directory());
+      if (directory.isEmpty() || FetchedReplica.in(directory.get()).isEmpty()) {
+        return false;
+      }
+    }
     return true;
   }
 

@@ -32,7 +32,7 @@ record AbortSection(SurveyReport report) {
     }
     int skipped = Math.max(0, all.size() - most);
     List<Abort> shown = all.subList(skipped, all.size());
-    table(shown).render(page, INDENT);
+    table(shown).renderInParts(page, INDENT);
     if (shown.stream().anyMatch(Abort::lacksEarlierMarker)) {
       page.paragraph(
           INDENT,

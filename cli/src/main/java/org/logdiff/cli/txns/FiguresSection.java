@@ -91,7 +91,7 @@ final class FiguresSection {
           percent(figures.heldShare()));
     }
     page.blank();
-    table.render(page, INDENT);
+    table.renderInParts(page, INDENT);
     if (rows.size() > most) {
       page.paragraph(INDENT, "and " + (rows.size() - most) + " more: see --limit N or --json.");
     }

@@ -114,6 +114,8 @@ final class Differences {
           "/plan/partitions",
           "partition");
 
+  static final String DECODED_KEY = "json";
+
   private static final int LONGEST_QUOTE = 60;
   private static final int QUOTED_BEFORE = 20;
 
@@ -156,6 +158,10 @@ final class Differences {
       return;
     }
     if (!isOfThisBuild && value.isNull() && HASH.matcher(path).matches()) {
+      return;
+    }
+    // The schemas of the keys need not be among the files. Verifier says so.
+    if (path.endsWith("/" + DECODED_KEY) && (value.isMissingNode() || now.isMissingNode())) {
       return;
     }
     if (value.isObject() && now.isObject()) {

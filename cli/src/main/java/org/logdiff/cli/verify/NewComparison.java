@@ -29,6 +29,8 @@ import org.logdiff.cli.console.Console;
 import org.logdiff.cli.console.ProgressLine;
 import org.logdiff.cli.file.ScratchFile;
 import org.logdiff.cli.option.RedactOptions;
+import org.logdiff.cli.output.decode.RecordDecoder;
+import org.logdiff.cli.output.decode.SchemaSources;
 import org.logdiff.cli.output.json.JsonTree;
 import org.logdiff.cli.output.json.RunJson;
 import org.logdiff.cli.output.json.ToolJson;
@@ -95,7 +97,15 @@ final class NewComparison implements Verifier.Comparer {
         recipe.redacted(console.view(), recipe.finished(console.view(), compared, at), redaction);
     StringWriter json = new StringWriter();
     try {
-      KeyDisclosure keys = request.keys(secret);
+      KeyDisclosure keys =
+          request
+              .keys(secret)
+              .decodedBy(
+                  RecordDecoder.of(
+                      console.view(),
+                      new SchemaSources(List.of(), () -> brokers, Optional.empty()),
+                      RecordDecoder.MessageTypes.NONE,
+                      _ -> {}));
       JsonRenderer renderer =
           new JsonRenderer(
                   tool,

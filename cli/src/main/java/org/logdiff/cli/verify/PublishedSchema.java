@@ -49,7 +49,9 @@ public enum PublishedSchema {
   /** What {@code export} reports of several partitions. */
   TOPIC_EXPORT("logdiff-topic-export-1.schema.json"),
   /** What {@code salvage} reports. */
-  SALVAGE("logdiff-salvage-1.schema.json");
+  SALVAGE("logdiff-salvage-1.schema.json"),
+  /** What {@code logdiff-repair} writes at the end of a run. */
+  CLOSING("logdiff-closing-1.schema.json");
 
   private final String fileName;
 

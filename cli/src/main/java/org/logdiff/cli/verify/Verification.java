@@ -1,6 +1,8 @@
 package org.logdiff.cli.verify;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.logdiff.cli.command.ExitStatus;
 
 /**
@@ -37,6 +39,51 @@ public record Verification(
     notChecked = List.copyOf(notChecked);
     judgedDifferently = List.copyOf(judgedDifferently);
     notes = List.copyOf(notes);
+  }
+
+  /** The same with the name of the document before each place in it. */
+  Verification in(String document) {
+    UnaryOperator<List<Problem>> named =
+        all ->
+            all.stream()
+                .map(each -> new Problem((document + " " + each.where()).strip(), each.what()))
+                .toList();
+    return new Verification(
+        named.apply(problems),
+        named.apply(notChecked),
+        named.apply(judgedDifferently),
+        notes,
+        isOfThisBuild,
+        exhibitsInDocument,
+        exhibitsInFiles,
+        exhibits,
+        filesInManifest,
+        files,
+        findingsReproduced,
+        findings);
+  }
+
+  /** Of two documents together. */
+  Verification and(Verification other) {
+    return new Verification(
+        both(problems, other.problems),
+        both(notChecked, other.notChecked),
+        both(judgedDifferently, other.judgedDifferently),
+        both(notes, other.notes),
+        isOfThisBuild && other.isOfThisBuild,
+        exhibitsInDocument + other.exhibitsInDocument,
+        exhibitsInFiles + other.exhibitsInFiles,
+        exhibits + other.exhibits,
+        filesInManifest + other.filesInManifest,
+        files + other.files,
+        findingsReproduced == null || other.findingsReproduced == null
+            ? null
+            : Integer.valueOf(findingsReproduced + other.findingsReproduced),
+        findings + other.findings);
+  }
+
+  private static <T> List<T> both(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
   }
 
   /** The answer. Of several that apply, the first counts. */

@@ -73,11 +73,7 @@ public final class VerificationRenderer {
               2,
               "Either the report was changed, or logdiff's rules were. Compare the replicas"
                   + " yourself, and follow the new plan. The wording was not checked.");
-      case CONSISTENT_IN_ITSELF ->
-          page.paragraph(
-              2,
-              "An edited report can pass this check. To verify it, name the brokers' log dirs after"
-                  + " the report.");
+      case CONSISTENT_IN_ITSELF -> page.paragraph(2, "An edited report can pass this check.");
       case FAILED, INCOMPLETE -> {}
     }
     for (String note : verification.notes()) {

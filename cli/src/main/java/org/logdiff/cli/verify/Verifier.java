@@ -30,6 +30,9 @@ final class Verifier {
   /** One wrong verdict makes many fields differ, and the first ones say enough. */
   private static final int MOST_DIFFERENCES = 10;
 
+  private static final String HOW_TO_KEEP =
+      "For a report that can be verified, compare the copies of logdiff collect --whole, or use the folder of the repair";
+
   /** Writes the report that this build gives for a recorded request. */
   interface Comparer {
     /**
@@ -78,19 +81,39 @@ final class Verifier {
       notChecked.add(new Problem("", "the content, because the report does not match its schema"));
     } else {
       inside.check(document);
-      if (!brokers.isEmpty() && document.path("isRedacted").booleanValue(false) && salt.isEmpty()) {
+      if (brokers.isEmpty()) {
+        notes.add(
+            isOfRunningCluster()
+                ? "The report was made from a running cluster, whose replicas were not kept. "
+                    + HOW_TO_KEEP
+                    + "."
+                : "To verify the report, name the brokers' log dirs after it.");
+      } else if (document.path("isRedacted").booleanValue(false) && salt.isEmpty()) {
         notChecked.add(
             new Problem(
                 "/isRedacted",
                 "the files: the report is redacted, so pass its secret with --redact FILE"));
-      } else if (!brokers.isEmpty()) {
+      } else {
         outside.check(document);
         compareAgain(brokers, comparer, reveal);
       }
     }
-    problems.addAll(inside.problems());
     problems.addAll(outside.problems());
     notChecked.addAll(outside.notChecked());
+    if (reproduced != null
+        && isOfRunningCluster()
+        && !(problems.isEmpty() && notChecked.isEmpty())) {
+      // Each cited file was a temporary one, so a list of the differences would say nothing.
+      problems.clear();
+      judgedDifferently.clear();
+      notChecked.clear();
+      notChecked.add(
+          new Problem(
+              "",
+              "the report was made from a running cluster, whose replicas were not kept, and these directories differ from those. "
+                  + HOW_TO_KEEP));
+    }
+    problems.addAll(0, inside.problems());
     return new Verification(
         problems,
         notChecked,
@@ -104,6 +127,13 @@ final class Verifier {
         digests(),
         reproduced,
         fingerprints(document).size());
+  }
+
+  private boolean isOfRunningCluster() {
+    return document
+        .at("/request/options")
+        .valueStream()
+        .anyMatch(each -> each.asString("").equals(ReportRecipe.FETCHED));
   }
 
   private void compareAgain(
@@ -136,6 +166,11 @@ final class Verifier {
       notes.add(
           "The files have other modification times than the report lists, and some conclusions"
               + " depend on those times. Copy log dirs with cp -a or rsync -a.");
+    }
+    if (claimed.findValues(Differences.DECODED_KEY).size()
+        > today.findValues(Differences.DECODED_KEY).size()) {
+      notes.add(
+          "The directories lack the schemas of some keys, so only the bytes of those keys are verified.");
     }
     describe(request, relocation);
   }

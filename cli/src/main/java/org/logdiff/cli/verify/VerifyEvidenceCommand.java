@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.replica.UnreadFiles;
 import org.logdiff.analysis.evidence.replica.intake.Intake;
+import org.logdiff.cli.closing.IncidentFolder;
 import org.logdiff.cli.command.ConsoleCommand;
 import org.logdiff.cli.command.ExitStatus;
 import org.logdiff.cli.console.Console;
@@ -34,14 +35,15 @@ import tools.jackson.databind.JsonNode;
     name = "verify-evidence",
     sortOptions = false,
     description = {
-      "Verifies a report that --json or --incident has written.",
+      "Verifies a report that --json or --incident has written, or the folder of a repair.",
       "Compares the replicas again, and checks every field that follows from the files."
           + " Without directories, checks only the report's own consistency."
     },
     synopsisHeading = "Usage: ",
     customSynopsis = {
       "logdiff verify-evidence FILE [DIR...] [--redact FILE] [--json FILE]",
-      "                               [--config K=V]... [--io-nice RATE]"
+      "                               [--config K=V]... [--io-nice RATE]",
+      "       logdiff verify-evidence FOLDER"
     },
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
@@ -55,7 +57,10 @@ import tools.jackson.databind.JsonNode;
 public final class VerifyEvidenceCommand extends ConsoleCommand {
   private static final int LONGEST_DOCUMENT_BYTES = 1 << 29;
 
-  @Parameters(index = "0", paramLabel = "FILE", description = "The JSON report.")
+  @Parameters(
+      index = "0",
+      paramLabel = "FILE",
+      description = "The JSON report, or the folder of a repair.")
   private String document;
 
   @Parameters(
@@ -88,7 +93,13 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
     if (objection != null) {
       return refuse(objection);
     }
-    JsonNode read = read();
+    if (Files.isDirectory(Path.of(document))) {
+      return brokers.isEmpty()
+          ? verifyFolder(new IncidentFolder(Path.of(document)))
+          : refuse(
+              document + " is a folder; give the report first, or the folder of a repair alone");
+    }
+    JsonNode read = read(document);
     if (read == null) {
       return ExitStatus.NOT_DONE.code();
     }
@@ -133,6 +144,53 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
       unread.failures().forEach(console::complain);
       return refuse("the report cannot be verified without these files");
     }
+    return tell(verification, intake.failures().isEmpty());
+  }
+
+  private int verifyFolder(IncidentFolder folder) {
+    try {
+      Verification all = null;
+      for (Path backup : folder.backups()) {
+        Path incident = IncidentFolder.incidentOf(backup);
+        if (Files.notExists(incident)) {
+          continue; // the fetch of this backup was not completed
+        }
+        JsonNode read = read(incident.toString());
+        if (read == null) {
+          return ExitStatus.NOT_DONE.code();
+        }
+        UnreadFiles unread = UnreadFiles.fromNowOn(console.view());
+        Intake intake = Intake.of(console.view(), List.of(List.of(backup)));
+        Verification own =
+            new Verifier(console.view(), read, Optional.empty(), tool())
+                .verify(
+                    intake.brokers(),
+                    new NewComparison(
+                        console, tool(), Optional.empty(), Optional.empty(), Optional.empty()))
+                .in(incident.getFileName().toString());
+        if (!unread.isEmpty() || intake.brokers().isEmpty()) {
+          intake.failures().forEach(console::complain);
+          unread.failures().forEach(console::complain);
+          return refuse("the report cannot be verified without the files of " + backup);
+        }
+        all = all == null ? own : all.and(own);
+      }
+      if (all == null) {
+        return refuse(
+            document
+                + " has no backup with an incident document. Give the folder of a repair that has made its backup, or a JSON report");
+      }
+      Path closing = folder.path().resolve(IncidentFolder.CLOSING);
+      JsonNode stated = read(closing.toString());
+      return stated == null
+          ? ExitStatus.NOT_DONE.code()
+          : tell(ClosingCheck.addedTo(all, folder, stated, tool()), true);
+    } catch (IOException e) {
+      return refuse("cannot read " + document + ": " + OutputFile.reason(e));
+    }
+  }
+
+  private int tell(Verification verification, boolean hasReadAll) {
     boolean written =
         form.write(
             console,
@@ -145,23 +203,23 @@ public final class VerifyEvidenceCommand extends ConsoleCommand {
     return verification
         .outcome()
         .status()
-        .and(intake.failures().isEmpty() ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
+        .and(hasReadAll ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
         .and(written ? ExitStatus.CLEAN : ExitStatus.NOT_DONE)
         .code();
   }
 
-  private JsonNode read() {
+  private JsonNode read(String file) {
     try {
-      JsonNode read = JsonTree.read(InputFile.readAll(Path.of(document), LONGEST_DOCUMENT_BYTES));
+      JsonNode read = JsonTree.read(InputFile.readAll(Path.of(file), LONGEST_DOCUMENT_BYTES));
       if (read.isObject()) {
         return read;
       }
-      console.complain(document + " is not a logdiff report: expected a JSON object");
+      console.complain(file + " is not a logdiff report: expected a JSON object");
     } catch (JacksonException e) {
       console.complain(
-          document + " is not valid JSON: " + place(e.getLocation()) + e.getOriginalMessage());
+          file + " is not valid JSON: " + place(e.getLocation()) + e.getOriginalMessage());
     } catch (IOException e) {
-      console.complain("cannot read " + document + ": " + OutputFile.reason(e));
+      console.complain("cannot read " + file + ": " + OutputFile.reason(e));
     }
     return null;
   }

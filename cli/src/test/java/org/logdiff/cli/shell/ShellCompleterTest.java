@@ -1,6 +1,7 @@
 package org.logdiff.cli.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -99,6 +100,17 @@ class ShellCompleterTest {
     assertEquals("1", completions("finding "));
     assertTrue(completions("goto ").matches("2 .*\\b5\\b.*"), completions("goto "));
     assertTrue(completions("why ").contains("5"), completions("why "));
+  }
+
+  @Test
+  void idsAreOfferedAndKeysOnlyIfTheyAreShown() {
+    assertFalse(completions("txns --transactional-id ").isEmpty());
+    assertEquals("", completions("txns --transactional-id lost-"));
+    runner.line("findings");
+    assertEquals("", completions("key gh"));
+    runner.line("set keys on");
+    assertEquals("ghost", completions("key gh"));
+    assertEquals("ghost", completions("find key gh"));
   }
 
   @Test

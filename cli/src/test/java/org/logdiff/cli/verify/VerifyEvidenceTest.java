@@ -41,8 +41,8 @@ class VerifyEvidenceTest {
         """
         Only the report's own consistency was checked, and no fault was found.
           Checked against the bytes that the report quotes: 6 of 6 cited byte ranges.
-          An edited report can pass this check. To verify it, name the brokers' log dirs
-          after the report.
+          An edited report can pass this check.
+          To verify the report, name the brokers' log dirs after it.
         """,
         test.out());
   }

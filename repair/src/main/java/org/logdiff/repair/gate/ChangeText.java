@@ -261,9 +261,9 @@ final class ChangeText {
     SavedKey key = change.key();
     return change.today().equals(Optional.of(decision))
         ? (decision.deletes()
-                ? "its value is removed from every replica"
-                : "every replica gets " + value(key, decision))
-            + ", as on the leader today"
+            ? "it is deleted on the leader already, and will be deleted on every replica"
+            : "the leader already has %s, and every replica will get it"
+                .formatted(value(key, decision)))
         : "consumers get %s today, and will get %s%s"
             .formatted(
                 change.today().map(today -> value(key, today)).orElse("another value"),

@@ -6,11 +6,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.cli.console.Console;
 
@@ -46,6 +48,23 @@ public record Logdiff(Run run) {
     words.addAll(options);
     words.addAll(List.of("--to", directory.toString()));
     return onCluster(words);
+  }
+
+  /**
+   * The options with which a backup gets the metadata log, which shows the outage and the leaders.
+   * The fetch also succeeds if no controller answers.
+   */
+  public List<String> withMetadataLog() {
+    String controllers = run.variables.get("CONTROLLERS").orElse(run.plan.origin().controllers());
+    String config = run.plan.origin().controllerConfig();
+    if (controllers.isEmpty()
+        || controllers.equals("none")
+        || !(config.isEmpty() || Files.isReadable(Path.of(config)))) {
+      return List.of();
+    }
+    return Stream.of("--bootstrap-controller=" + controllers, "--controller-config=" + config)
+        .filter(word -> !word.endsWith("="))
+        .toList();
   }
 
   /** The first words of a comparison of these partitions. */

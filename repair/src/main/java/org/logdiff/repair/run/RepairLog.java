@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.logdiff.analysis.evidence.words.Times;
+import org.logdiff.cli.closing.IncidentFolder;
+import org.logdiff.cli.closing.RepairEvent;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.file.OutputFile;
 import org.logdiff.live.file.DurableFiles;
@@ -17,7 +19,7 @@ import org.logdiff.live.file.DurableFiles;
  * before the change that it announces. It has neither values nor credentials.
  */
 public final class RepairLog {
-  static final String NAME = "repair.log";
+  static final String NAME = IncidentFolder.LOG;
   private static final Printable ONE_LINE = new Printable(true);
 
   private final List<String> early = new ArrayList<>();
@@ -41,7 +43,8 @@ public final class RepairLog {
    * @param kind one word, such as change
    */
   public synchronized void add(String kind, String text) {
-    String line = Times.of(System.currentTimeMillis()) + " " + kind + ": " + ONE_LINE.text(text);
+    String line =
+        new RepairEvent(Times.of(System.currentTimeMillis()), kind, ONE_LINE.text(text)).line();
     if (file == null) {
       early.add(line);
       return;

@@ -27,6 +27,7 @@ public record Variables(Map<String, String> environment) {
         LOGDIFF           the logdiff program, beside which logdiff-repair is looked for
         FETCH_OPTIONS     more options for logdiff, such as --class-path for a login plug-in
         LOGDIFF_STATE     the state file that the last comparison updates, or none
+        CONTROLLERS       HOST:PORT of the controllers, for the backup's metadata log, or none
         BROKER_LOG_DIRS   the log dirs of a stopped broker on this host, joined by commas
         TOPIC_NAMESPACE   under Strimzi, the namespace of the KafkaTopic resources
         BOOTSTRAP_SERVER and COMMAND_CONFIG stand in for HOST:PORT and CLIENT.PROPERTIES.

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.io.file.PathUtils;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.cli.closing.IncidentFolder;
 import org.logdiff.cli.compare.script.Step;
 import org.logdiff.cli.compare.script.Task;
 import org.logdiff.repair.run.Lists;
@@ -19,7 +20,7 @@ import org.logdiff.repair.run.Stop;
 /** The saves that logdiff makes before a step can destroy records. */
 final class Backups {
   private static final String SAVED = "saved";
-  private static final String BACKUP = "backup";
+  private static final String BACKUP = IncidentFolder.BACKUP;
 
   private final Run run;
   private final Pause pause;
@@ -44,7 +45,8 @@ final class Backups {
             ? run.folder.newDirectory(BACKUP)
             : run.removedAtEnd(run.folder.newDirectory("dry-run"));
     run.operator.say("Fetching all replicas into " + backup + ".");
-    Fetches.Fetched fetched = fetches.into(backup, partitions);
+    Fetches.Fetched fetched =
+        fetches.into(backup, partitions, run.acts() ? logdiff.withMetadataLog() : List.of());
     if (fetched.isWhole()) {
       run.log.add(BACKUP, Lists.names(partitions) + " in " + backup);
       lastWhole = Optional.of(backup);

@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.logdiff.cli.closing.IncidentFolder;
 import org.logdiff.cli.compare.script.Listing;
 import org.logdiff.cli.compare.script.ScriptFile;
 import org.logdiff.repair.gate.FreshCopies;
@@ -30,6 +32,27 @@ record Comparisons(Run run) {
     words.add("--quiet");
     FreshCopies.logDirs(copies).forEach(logDir -> words.add(logDir.toString()));
     return new Logdiff(run).capture(words).status() == 0;
+  }
+
+  /** Writes the incident document of a backup, for the plan's partitions in it. */
+  void describe(Path backup) throws IOException {
+    List<Path> brokers = FreshCopies.logDirs(backup);
+    List<TopicPartition> partitions =
+        run.plan.steps().stream()
+            .flatMap(step -> Stream.concat(step.partitions().stream(), step.targets().stream()))
+            .distinct()
+            .filter(each ->
+                brokers.stream()
+                        .filter(broker -> Files.isDirectory(broker.resolve(each.toString())))
+                        .count()
+                    > 1)
+            .toList();
+    if (!partitions.isEmpty()) {
+      List<String> words = words(partitions, run.plan.origin().statements());
+      words.addAll(
+          List.of("--quiet", "--incident=" + IncidentFolder.incidentOf(backup), backup.toString()));
+      new Logdiff(run).showProgress(words);
+    }
   }
 
   boolean showsConsistent(List<TopicPartition> partitions) throws IOException {

@@ -48,15 +48,19 @@ final class Fetches {
   }
 
   /** Fetches whole copies into an empty directory, and says why if some are missing. */
-  Fetched into(Path directory, List<TopicPartition> partitions) throws IOException {
+  Fetched into(Path directory, List<TopicPartition> partitions, List<String> options)
+      throws IOException {
     run.picture.look();
     watchAnew(partitions);
     boolean mayCleanerRun =
         Lists.topics(partitions).stream()
             .map(run.picture.topics()::get)
             .anyMatch(topic -> topic.isCompacted() && !topic.isPaused());
-    boolean isWhole =
-        fetch(partitions, directory, mayCleanerRun ? List.of() : List.of(ForRepair.READ_ONCE));
+    List<String> words = new ArrayList<>(options);
+    if (!mayCleanerRun) {
+      words.add(ForRepair.READ_ONCE);
+    }
+    boolean isWhole = fetch(partitions, directory, words);
     try (EvidenceView view = run.console.view().newRun()) {
       Copies copies = FreshCopies.in(view, directory);
       for (TopicPartition partition : partitions) {
@@ -76,7 +80,7 @@ final class Fetches {
       TemporaryFiles.remove(earlier);
     });
     temporary = Optional.of(run.removedAtEnd(TemporaryFiles.directory(run.folder.create())));
-    return into(temporary.get().resolve("copies"), partitions);
+    return into(temporary.get().resolve("copies"), partitions, List.of());
   }
 
   private boolean fetch(List<TopicPartition> partitions, Path directory, List<String> options)

@@ -15,4 +15,7 @@ public sealed interface Job permits PlanJob, TombstoneJob {
 
   /** Says what is still changed, however the run has ended. */
   void sayWhatIsLeft() throws IOException;
+
+  /** Compares the backups that have no incident document yet. */
+  default void describeBackups() throws IOException {}
 }

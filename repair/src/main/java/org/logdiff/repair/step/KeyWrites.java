@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.advice.repair.BadInput;
 import org.logdiff.analysis.advice.repair.Route;
+import org.logdiff.cli.closing.RepairEvent;
 import org.logdiff.cli.compare.script.RepairPlan;
 import org.logdiff.cli.compare.script.Step;
 import org.logdiff.cli.row.Row;
@@ -182,6 +183,10 @@ final class KeyWrites {
         throw new Stop(
             "the keys are written, but the script could not show that every replica serves them. Run this again, or compare again for a new script.");
       }
+      run.log.add(
+          RepairEvent.PROVEN,
+          "Every replica of %s serves the written keys as they were decided, or a newer record."
+              .formatted(Lists.names(passage.written())));
     }
     return Optional.of(outcome);
   }
@@ -262,6 +267,7 @@ final class KeyWrites {
       write("Have they restored their stores since the repair?");
       pause.endAfterWrites(running);
     } else {
+      offered.forEach(each -> run.log.add(RepairEvent.NOT_WRITTEN, each.toString()));
       run.operator.say(
           "These keys are not written. To write them later: " + commandFor(Lists.topics(offered)));
     }
@@ -340,6 +346,9 @@ final class KeyWrites {
     } finally {
       pause.endAfterWrites(
           Lists.except(run.state().paused.topics(), run.state().repairing.topics()));
+    }
+    if (outcome.isPresent() && !run.arguments.putsBackAll() && run.arguments.putBack().isEmpty()) {
+      passage.written().forEach(each -> run.log.add(RepairEvent.WRITTEN, each.toString()));
     }
     if (outcome.isEmpty()) {
       run.operator.say("There is no key to write.");

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.cli.closing.IncidentFolder;
+import org.logdiff.cli.closing.RepairEvent;
 import org.logdiff.cli.compare.script.Step;
 import org.logdiff.cli.compare.script.Task;
 import org.logdiff.repair.cluster.ClusterFailure;
@@ -71,6 +74,7 @@ final class PlanJob implements Job {
 
   private final Run run;
   private final VanishedTopics vanished;
+  private final Set<Path> described = new HashSet<>();
   private Tasks tasks;
 
   /** The steps that this run has only shown. */
@@ -103,6 +107,13 @@ final class PlanJob implements Job {
     }
     run.connect();
     run.openState();
+    if (arguments.onlyWrites()) {
+      run.log.add(RepairEvent.ONLY_WRITES, "the run carries out no step of the plan");
+    } else {
+      run.plan.steps().stream()
+          .filter(step -> step.task() == Task.FOR_OWNERS)
+          .forEach(step -> run.log.add(RepairEvent.FOR_APPLICATIONS, step.title()));
+    }
     vanished.forget();
     // A run can be repeated from any point, so it begins again without a topic that has vanished.
     do {
@@ -195,7 +206,16 @@ final class PlanJob implements Job {
 
   private void doSteps() throws IOException {
     try {
-      for (Step step : stepsInOrder()) {
+      List<Step> steps = stepsInOrder();
+      if (!steps.equals(run.plan.steps())) {
+        run.operator.say(
+            "The plan is older than delete.retention.ms, so the script checks the replicas before it moves the leadership.");
+      }
+      for (Step step : steps) {
+        // The report of an interrupted run needs this, but no step that ends the harm waits for it.
+        if (!BEFORE_LOOK.contains(step.task()) && step.task() != Task.MOVE_LEADERSHIP) {
+          describeBackups();
+        }
         run.operator.begin(step.number(), step.title());
         doIfDue(step);
       }
@@ -353,9 +373,16 @@ final class PlanJob implements Job {
         .verification
         .inWords()
         .ifPresent(line -> {
-          run.log.add("proof", line);
+          run.log.add(RepairEvent.PROVEN, line);
           operator.endWith(line);
         });
+    tasks
+        .verification
+        .consistent()
+        .ifPresent(all -> run.log.add(RepairEvent.REPAIRED, Lists.names(all)));
+    shown.stream()
+        .filter(step -> step.task() == Task.FOR_OPERATOR)
+        .forEach(step -> run.log.add(RepairEvent.FOR_OPERATOR, step.title()));
     if (isWhole && isNothingLeft()) {
       operator.say(
           "Nothing is left to repair: the replicas no longer show the plan's faults. Somebody may have carried out this plan already.");
@@ -365,7 +392,7 @@ final class PlanJob implements Job {
               .formatted(numbers(Task.FOR_OPERATOR), numbers(Task.FOR_OWNERS)));
     } else if (isWhole && !numbers(Task.FOR_OWNERS).isEmpty()) {
       operator.say(
-          "The plan is carried out on the cluster. The steps for the applications are still to be done:%s."
+          "The plan is carried out on the cluster. The steps with these numbers are for the applications, and are still to be done:%s."
               .formatted(numbers(Task.FOR_OWNERS)));
     } else if (isWhole) {
       operator.say("The plan is carried out.");
@@ -395,6 +422,17 @@ final class PlanJob implements Job {
         .filter(step -> step.task() == task)
         .map(step -> " " + step.number())
         .collect(Collectors.joining());
+  }
+
+  @Override
+  public void describeBackups() throws IOException {
+    if (run.acts() && run.hasLock() && Files.isDirectory(run.folder.path())) {
+      for (Path backup : new IncidentFolder(run.folder.path()).backups()) {
+        if (Files.notExists(IncidentFolder.incidentOf(backup)) && described.add(backup)) {
+          new Comparisons(run).describe(backup);
+        }
+      }
+    }
   }
 
   @Override

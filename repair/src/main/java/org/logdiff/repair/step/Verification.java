@@ -206,13 +206,17 @@ final class Verification {
     return outcome == Comparisons.Outcome.CONSISTENT;
   }
 
+  /** The partitions that a comparison of this run has found consistent. */
+  Optional<List<TopicPartition>> consistent() {
+    return compared.filter(_ -> isShownByLogdiff);
+  }
+
   /** What this run has shown, for its last line. */
   Optional<String> inWords() {
     return proof
         .inWords()
         .or(() ->
-            compared
-                .filter(_ -> isShownByLogdiff)
+            consistent()
                 .map(partitions ->
                     "The replicas of %s are consistent. No rebuild or write awaited a proof."
                         .formatted(Lists.names(partitions))));

@@ -90,6 +90,7 @@ final class PartitionPlanner {
       }
       ofNeededRecords();
       ofOutlivingValues();
+      ofServedAborts();
       ofFindings.addAll(finding -> !(awaitsNewCopy && isTorn(finding)));
     }
     assessment.replicas().stream()
@@ -138,6 +139,14 @@ final class PartitionPlanner {
     actions
         .add(RESUME_COMPACTION, null, List.of())
         .requiring(Precondition.ALL_REPLICAS_IN_ISR, true);
+  }
+
+  /** Row "aborted records served". */
+  private void ofServedAborts() {
+    List<Finding> served = assessment.servedAborts();
+    if (!served.isEmpty()) {
+      actions.add(Note.TELL_OWNERS, null, served);
+    }
   }
 
   /** Row "Strimzi". */

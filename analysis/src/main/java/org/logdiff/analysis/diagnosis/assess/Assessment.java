@@ -13,6 +13,7 @@ import org.logdiff.analysis.evidence.config.CompactionPause;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.replica.BrokerCopy.Presence;
 import org.logdiff.analysis.evidence.replica.slim.SlimCopy;
+import org.logdiff.analysis.report.Effect;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.NotExamined;
@@ -306,6 +307,22 @@ public final class Assessment {
         && (disputes().mayHaveLed()
             || mayBeReadOnWrongFollower()
             || keyRepair.filter(repair -> !repair.areSourcesLikelyRight()).isPresent());
+  }
+
+  /** The lost ABORT markers whose records a leader has served to an application's consumers. */
+  public List<Finding> servedAborts() {
+    return findings(FindingKind.LOST_ABORT_MARKER).stream()
+        .filter(each -> !isInternal() && each.detail().loss().ledMs() != null)
+        .filter(each ->
+            each.effects().stream()
+                .filter(effect -> effect.replicas().contains(each.replica()))
+                .map(Effect::seen)
+                .anyMatch(seen ->
+                    seen != null
+                        && seen.kind() == Effect.Kind.DATA_SERVED
+                        && Boolean.FALSE.equals(seen.isCommitted())
+                        && seen.offset() < 0))
+        .toList();
   }
 
   /** Whether a rebuild may leave consumers with keys that a write corrects. */

@@ -173,7 +173,8 @@ public final class ListedFindings {
         reader.atMs(),
         reader.statement(),
         reader.lag(),
-        reader.exhibits());
+        reader.exhibits(),
+        reader.joins());
   }
 
   private void add(int group, Predicate<FurtherKeys.Member> isListed) {

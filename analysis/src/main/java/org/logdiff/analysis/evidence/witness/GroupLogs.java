@@ -107,6 +107,16 @@ public final class GroupLogs {
    */
   public void readByGroup(
       Function<TopicPartition, BiFunction<String, String, Consumer<GroupPosition>>> sinks) {
+    readByGroup(sinks, null);
+  }
+
+  /**
+   * The same, and notes the changes of each group's members before the positions that follow them.
+   * A slim copy has no such records.
+   */
+  public void readByGroup(
+      Function<TopicPartition, BiFunction<String, String, Consumer<GroupPosition>>> sinks,
+      GroupMembers members) {
     copies.forEach((partition, all) -> {
       try {
         Copy copy = latest(view, all);
@@ -114,7 +124,8 @@ public final class GroupLogs {
             new GroupRecords(
                 InternalTopic.of(partition.topic()).orElseThrow(),
                 copy.broker,
-                sinks.apply(partition));
+                sinks.apply(partition),
+                SlimCopies.of(view).holding(copy.directory.path()).isPresent() ? null : members);
         new RecordWalk(view, records).walk(copy.directory.segments());
         records.end();
         records

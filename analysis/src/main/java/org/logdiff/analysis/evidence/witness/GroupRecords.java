@@ -27,6 +27,8 @@ final class GroupRecords implements RecordVisitor {
   /** {@code RecordState.ACKNOWLEDGED}, Kafka 4.4.0. */
   private static final long ACKNOWLEDGED = 2;
 
+  private static final String UNREADABLE = "damaged, or written by a newer Kafka";
+
   private final MarkerReader markers = new MarkerReader();
   private final InternalTopic topic;
   private final String broker;
@@ -37,12 +39,19 @@ final class GroupRecords implements RecordVisitor {
 
   private final CommitOrder order = new CommitOrder();
 
+  /** Null if nobody asks for the members. */
+  private final GroupMembers members;
+
+  private long nextOffset;
+  private long lastGapOffset = -1;
   private String firstTrouble;
 
   GroupRecords(
       InternalTopic topic,
       String broker,
-      BiFunction<String, String, Consumer<GroupPosition>> sinks) {
+      BiFunction<String, String, Consumer<GroupPosition>> sinks,
+      GroupMembers members) {
+    this.members = members;
     this.topic = topic;
     this.broker = broker;
     this.sinks = sinks;
@@ -54,6 +63,10 @@ final class GroupRecords implements RecordVisitor {
 
   @Override
   public void batch(SegmentCursor batch) {
+    if (batch.baseOffset() > nextOffset || batch.recordsCount() <= batch.lastOffsetDelta()) {
+      lastGapOffset = batch.baseOffset() > nextOffset ? batch.baseOffset() - 1 : batch.lastOffset();
+    }
+    nextOffset = batch.nextOffset();
     if (batch.isControl() && order.isUndecided(batch.producerId())) {
       order.marker(
           batch.producerId(),
@@ -75,6 +88,9 @@ final class GroupRecords implements RecordVisitor {
     if (record.hasKey()
         && unwanted.get(record.array(), record.keyAt(), record.keyLength()) != null) {
       return;
+    }
+    if (members != null && !members.read(record, lastGapOffset)) {
+      trouble(batch.file().path(), batch.position(), UNREADABLE);
     }
     Decoded<OffsetCommitRecord> decoded = OffsetCommitRecord.decode(record);
     decoded
@@ -119,7 +135,7 @@ final class GroupRecords implements RecordVisitor {
     MessageValue.Struct key = fields(reading.key());
     MessageValue.Struct value = fields(reading.value());
     if (key == null || (value == null && record.hasValue())) {
-      trouble(batch.file().path(), batch.position(), "damaged, or written by a newer Kafka");
+      trouble(batch.file().path(), batch.position(), UNREADABLE);
       return;
     }
     String group = ((MessageValue.Text) key.field("groupId").orElseThrow()).value();
@@ -157,13 +173,13 @@ final class GroupRecords implements RecordVisitor {
                 .toList();
   }
 
-  private static MessageValue.Struct fields(Optional<MessageReading> reading) {
+  static MessageValue.Struct fields(Optional<MessageReading> reading) {
     return reading.orElse(null) instanceof MessageReading.Read read && read.damage().isEmpty()
         ? read.fields()
         : null;
   }
 
-  private static long number(MessageValue.Struct fields, String name) {
+  static long number(MessageValue.Struct fields, String name) {
     return ((MessageValue.Whole) fields.field(name).orElseThrow()).value();
   }
 

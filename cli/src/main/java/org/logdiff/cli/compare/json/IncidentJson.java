@@ -72,7 +72,8 @@ public record IncidentJson(
 
   record GroupJson(String group, String standing) {}
 
-  record EventJson(String at, String summary) {}
+  record EventJson(
+      String at, String summary, @JsonInclude(JsonInclude.Include.NON_NULL) JoinJson join) {}
 
   record CauseJson(@BrokerName String replica, Long outageMs, String summary) {}
 
@@ -154,7 +155,10 @@ public record IncidentJson(
         /* effects= */ summary.effects().stream().map(EffectJson::of).toList(),
         /* timeline= */ summary.history().timeline().stream()
             .map(each ->
-                new EventJson(/* at= */ Times.of(each.atMs()), /* summary= */ each.sentence()))
+                new EventJson(
+                    /* at= */ Times.of(each.atMs()),
+                    /* summary= */ each.sentence(),
+                    /* join= */ each.join().map(JoinJson::of).orElse(null)))
             .toList(),
         /* causes= */ summary.history().causes().stream()
             .map(each ->

@@ -91,7 +91,12 @@ record LossFactsJson(
         /* keyCount= */ lost.count(),
         /* keyCountExact= */ lost.isCountExact(),
         /* exampleKeys= */ lost.examples().stream()
-            .map(key -> KeyJson.of(keys.inPartition(loss.partition(), key), keys))
+            .map(key ->
+                KeyJson.of(
+                    keys.inPartition(loss.partition(), key),
+                    keys,
+                    loss.partition(),
+                    loss.exampleExhibits()))
             .toList(),
         /* written= */ loss.written().bound().map(PeriodJson::of).orElse(null),
         /* decided= */ loss.decided().map(PeriodJson::of).orElse(null),

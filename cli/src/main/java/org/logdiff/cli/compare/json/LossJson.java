@@ -90,7 +90,7 @@ record LossJson(
       KeyJson key, List<String> reasoning, List<String> assumptions, List<PlaceJson> exhibits) {
     static ExampleJson of(Finding finding, KeyDisclosure keys) {
       return new ExampleJson(
-          /* key= */ KeyJson.of(finding.key(), keys),
+          /* key= */ KeyJson.of(finding.key(), keys, "", finding.exhibits()),
           /* reasoning= */ finding.reasoning().stream()
               .map(step -> step.statement() + " [" + Names.of(step.confidence()) + "]")
               .toList(),

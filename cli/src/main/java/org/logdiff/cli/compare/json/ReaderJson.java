@@ -1,5 +1,6 @@
 package org.logdiff.cli.compare.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import org.logdiff.analysis.diagnosis.assess.CitedFindings;
 import org.logdiff.analysis.report.GroupStanding;
@@ -19,7 +20,8 @@ record ReaderJson(
     Long lagToLastStableOffset,
     Long lagToHighWatermark,
     String statement,
-    List<ExhibitJson> exhibits) {
+    List<ExhibitJson> exhibits,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JoinJson> joins) {
   static ReaderJson of(GroupStanding reader, KeyDisclosure keys) {
     GroupStanding.Lag lag = reader.lag();
     return new ReaderJson(
@@ -32,8 +34,7 @@ record ReaderJson(
         /* lagToLastStableOffset= */ lag == null ? null : lag.toLastStableOffset(),
         /* lagToHighWatermark= */ lag == null ? null : lag.toHighWatermark(),
         reader.statement(),
-        /* exhibits= */ reader.exhibits().stream()
-            .map(each -> ExhibitJson.of(each, keys))
-            .toList());
+        /* exhibits= */ reader.exhibits().stream().map(each -> ExhibitJson.of(each, keys)).toList(),
+        /* joins= */ reader.joins().stream().map(JoinJson::of).toList());
   }
 }

@@ -68,6 +68,8 @@ public final class MisdirectedScript {
                 Map.of(),
                 List.of(),
                 List.of(),
+                "",
+                "",
                 ""),
             new RepairPlan.Deletions(Ruling.Ground.CANDIDATES, List.of(), searched),
             omissions),

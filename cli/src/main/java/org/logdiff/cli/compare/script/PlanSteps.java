@@ -150,7 +150,7 @@ final class PlanSteps {
         add("Show what changes for each key", calls.gated(Task.DECIDE_KEYS));
       }
     } else if (action.phase() == Phase.FINISH && has(Task.DECIDE_KEYS) && !has(Task.FINISH_KEYS)) {
-      add("Rebuild or write what else the answers need", calls.gated(Task.FINISH_KEYS));
+      add("Apply the remaining decisions about the keys", calls.gated(Task.FINISH_KEYS));
     }
   }
 

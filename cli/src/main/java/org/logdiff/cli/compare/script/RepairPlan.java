@@ -53,6 +53,8 @@ public record RepairPlan(
    * @param seenAt the time of the evidence, or else that of the plan; empty if neither is known
    * @param partitionsAtCreation by topic, if the metadata log shows that it began with several
    * @param stateFile absolute; empty if the comparison had none
+   * @param controllers as after {@code --bootstrap-controller}; empty if the comparison had none
+   * @param controllerConfig an absolute path; empty if the comparison had none
    */
   public record Origin(
       String planId,
@@ -63,7 +65,9 @@ public record RepairPlan(
       Map<String, Integer> partitionsAtCreation,
       List<String> statements,
       List<String> schemaOptions,
-      String stateFile) {}
+      String stateFile,
+      String controllers,
+      String controllerConfig) {}
 
   /**
    * A {@link RepairScope} as fields, and where it holds.
@@ -197,7 +201,9 @@ public record RepairPlan(
             origin.partitionsAtCreation(),
             origin.statements(),
             origin.schemaOptions(),
-            origin.stateFile()),
+            origin.stateFile(),
+            origin.controllers(),
+            origin.controllerConfig()),
         fewer,
         Step.only(keys, stays),
         Step.only(rebuilds, stays),

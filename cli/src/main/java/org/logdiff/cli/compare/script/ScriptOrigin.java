@@ -58,6 +58,11 @@ public record ScriptOrigin(
         inputs.statementsForCluster(),
         schemaOptions,
         // The script may run in another directory.
-        stateFile.map(file -> file.toAbsolutePath().toString()).orElse(""));
+        stateFile.map(file -> file.toAbsolutePath().toString()).orElse(""),
+        inputs.valueOf("--bootstrap-controller").orElse(""),
+        inputs
+            .valueOf("--controller-config")
+            .map(file -> Path.of(file).toAbsolutePath().toString())
+            .orElse(""));
   }
 }

@@ -180,7 +180,8 @@ public final class ComparisonSummary {
         ? screen(
             causes.paragraphs(namesPartitions, failingCoordinator().isEmpty()),
             Optional.empty(),
-            TextLength.PLAN)
+            TextLength.PLAN,
+            null)
         : screen(keys, TextLength.PLAN);
   }
 
@@ -192,7 +193,8 @@ public final class ComparisonSummary {
             ? causes.paragraphs(namesPartitions, isConsequenceTold)
             : causes.paragraphsBelowRows(namesPartitions, isConsequenceTold),
         impacts(keys, mostImpacts(detail), detail == TextLength.VERBOSE),
-        detail);
+        detail,
+        keys);
   }
 
   /** What consumers get in each topic, and which groups that concerns. */
@@ -201,7 +203,7 @@ public final class ComparisonSummary {
   }
 
   public IncidentHistory history() {
-    return new IncidentHistory(causes.losses());
+    return new IncidentHistory(causes.losses(), unwell);
   }
 
   /** A screen has each symptom once: where it holds now, or else where an election brings it. */
@@ -245,12 +247,13 @@ public final class ComparisonSummary {
         : 1;
   }
 
-  private Summary screen(List<Paragraph> ofCauses, Optional<Paragraph> impacts, TextLength detail) {
+  private Summary screen(
+      List<Paragraph> ofCauses, Optional<Paragraph> impacts, TextLength detail, KeyLine keys) {
     boolean hasPast = detail != TextLength.SUMMARY;
     List<ConsumerEffect> effects = effects(detail);
     List<Paragraph> paragraphs = new ArrayList<>();
     if (!effects.isEmpty()) {
-      List<String> points = effects.stream().map(ConsumerEffect::inWords).toList();
+      List<String> points = effects.stream().map(each -> each.inWords(keys)).toList();
       paragraphs.add(
           causes.room() != Room.LEAST && points.size() > 1
               ? new Paragraph(Style.PLAIN, "", points)

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -13,6 +14,9 @@ import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.PartitionReport;
+import org.logdiff.cli.output.text.KeyLine;
+import org.logdiff.cli.output.text.Loss;
+import org.logdiff.cli.output.text.LossWords;
 import org.logdiff.cli.output.text.Phrases;
 import org.logdiff.cli.output.text.PlacedFinding;
 import org.logdiff.cli.output.text.Present;
@@ -102,6 +106,15 @@ public record ConsumerEffect(
 
   /** What consumers get and where, and then what that means for the groups. */
   public String inWords() {
+    return inWords(null);
+  }
+
+  /**
+   * The same with the keys of the first aborted records, if those can be shown.
+   *
+   * @param keys null for words without keys
+   */
+  public String inWords(KeyLine keys) {
     boolean isProven = findings.stream().noneMatch(PlacedFinding::isEffectOnlyProbable);
     // A stuck last stable offset is in the files, whatever its cause.
     boolean isOnlyMostLikely =
@@ -115,10 +128,25 @@ public record ConsumerEffect(
             + " in "
             + where()
             + (isNow() ? "" : " if " + Words.or(PlacedFinding.replicas(findings)) + " leads")
+            + abortedRecords(keys).map(": "::concat).orElse("")
             + ".";
     // An isolation level keeps its case.
     return (isProven && symptom == Symptom.STUCK ? effect : Words.capital(effect))
         + ReaderLines.about(readers, isProven, present() == Present.STUCK);
+  }
+
+  private Optional<String> abortedRecords(KeyLine keys) {
+    List<PlacedFinding> first =
+        findings.stream()
+            .filter(each ->
+                each.partition().equals(findings.getFirst().partition())
+                    && each.finding().replica().equals(findings.getFirst().finding().replica()))
+            .toList();
+    return keys == null || symptom != Symptom.ABORTED_READ
+        ? Optional.empty()
+        : new LossWords(new Loss(first), keys)
+            .abortedRecords()
+            .map(records -> partitions().size() == 1 ? records : "for example, " + records);
   }
 
   private String where() {

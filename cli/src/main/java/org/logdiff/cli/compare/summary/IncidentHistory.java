@@ -11,10 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.config.ConfigKey;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.GroupJoin;
+import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.cli.output.text.OutageTimes;
 import org.logdiff.cli.output.text.PlacedFinding;
 
@@ -24,8 +27,18 @@ public final class IncidentHistory {
 
   private final Map<String, List<PlacedFinding>> byBroker;
 
-  /** One line of the time line. */
-  public record Event(long atMs, String sentence) {}
+  private final List<GroupJoin> joins;
+
+  /**
+   * One line of the time line.
+   *
+   * @param join present if the event is a change of a group's members
+   */
+  public record Event(long atMs, String sentence, Optional<GroupJoin> join) {
+    Event(long atMs, String sentence) {
+      this(atMs, sentence, Optional.empty());
+    }
+  }
 
   /**
    * Why one broker lacks records.
@@ -34,7 +47,15 @@ public final class IncidentHistory {
    */
   public record Cause(String broker, Optional<Long> outageMs, String sentences) {}
 
-  IncidentHistory(List<PlacedFinding> losses) {
+  IncidentHistory(List<PlacedFinding> losses, List<PartitionReport> partitions) {
+    joins =
+        partitions.stream()
+            .flatMap(each -> Stream.ofNullable(each.background().readers()))
+            .flatMap(List::stream)
+            .flatMap(reader -> reader.joins().stream())
+            .distinct()
+            .sorted(Comparator.comparingLong(GroupJoin::atMs))
+            .toList();
     byBroker =
         losses.stream()
             .collect(
@@ -74,7 +95,7 @@ public final class IncidentHistory {
           .ifPresent(setting ->
               topicsByValue
                   .computeIfAbsent(
-                      setting.value() + " (" + setting.from() + ")", _ -> new TreeSet<>())
+                      setting.value() + " ms (" + setting.from() + ")", _ -> new TreeSet<>())
                   .add(loss.assessment().topic()));
     }
     return topicsByValue.isEmpty()
@@ -91,7 +112,10 @@ public final class IncidentHistory {
             + ".";
   }
 
-  /** The outages that are certain, and when each broker first led a partition with a loss. */
+  /**
+   * The outages that are certain, when each broker first led a partition with a loss, and the joins
+   * after which a group may have read from that broker.
+   */
   public List<Event> timeline() {
     List<Event> events = new ArrayList<>();
     byBroker.forEach((broker, losses) -> {
@@ -114,8 +138,8 @@ public final class IncidentHistory {
                         + first.partition()
                         + (others == 0
                             ? "."
-                            : ", and then or later of "
-                                + Figures.count(others, "more broken partition")
+                            : ". It also comes to lead "
+                                + Figures.count(others, "other broken partition")
                                 + ".")));
           });
     });
@@ -125,8 +149,10 @@ public final class IncidentHistory {
           .map(each -> each.assessment().placement().asOfMs())
           .filter(Objects::nonNull)
           .max(Comparator.naturalOrder())
-          .ifPresent(ms -> events.add(new Event(ms, "The evidence about the leaders ends.")));
+          .ifPresent(ms -> events.add(new Event(ms, "The evidence was taken.")));
     }
+    joins.forEach(
+        each -> events.add(new Event(each.atMs(), JoinLines.of(each), Optional.of(each))));
     events.sort(Comparator.comparingLong(Event::atMs));
     return events;
   }

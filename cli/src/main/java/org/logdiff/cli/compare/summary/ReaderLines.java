@@ -75,7 +75,7 @@ public final class ReaderLines {
     Optional<String> unread = unreadBeginnings(partitions);
     if (groups.isEmpty() && unread.isEmpty()) {
       return isKnown && told.isEmpty() && room == Room.AMPLE
-          ? Optional.of("No group's committed offset shows that it read wrong data.")
+          ? Optional.of("No group's commits or joins show that it read wrong data.")
           : Optional.empty();
     }
     return Stream.concat(

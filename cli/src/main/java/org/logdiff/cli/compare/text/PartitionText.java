@@ -9,6 +9,7 @@ import org.logdiff.analysis.diagnosis.assess.FindingGroup;
 import org.logdiff.analysis.diagnosis.assess.ListedFindings;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.report.Finding;
+import org.logdiff.analysis.report.GroupJoin;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.Impact;
 import org.logdiff.analysis.report.MetadataCopy;
@@ -16,6 +17,7 @@ import org.logdiff.analysis.report.PartitionBackground;
 import org.logdiff.analysis.report.PartitionReport;
 import org.logdiff.analysis.report.ReplicaSummary;
 import org.logdiff.cli.compare.summary.CoverageLines;
+import org.logdiff.cli.compare.summary.JoinLines;
 import org.logdiff.cli.compare.summary.NotCompared;
 import org.logdiff.cli.compare.summary.PartitionSummary;
 import org.logdiff.cli.compare.summary.ReaderLines;
@@ -196,6 +198,9 @@ final class PartitionText {
     for (GroupStanding reader : readers.stream().limit(MOST_READERS).toList()) {
       page.item(2, "- ", ReaderLines.lead(reader));
       page.paragraph(4, reader.statement());
+      for (GroupJoin change : reader.joins()) {
+        page.item(4, "- ", JoinLines.dated(change));
+      }
     }
     if (readers.size() > MOST_READERS) {
       page.paragraph(2, (readers.size() - MOST_READERS) + " more are in the JSON.");

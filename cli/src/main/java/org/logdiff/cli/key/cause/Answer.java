@@ -53,6 +53,12 @@ public final class Answer {
     difference = Optional.empty();
   }
 
+  /** The earlier summary becomes the first detail. */
+  void leadWith(String sentences) {
+    details.addFirst(summary);
+    summary = sentences;
+  }
+
   /** What consumers get, and why. */
   public String summary() {
     return summary;

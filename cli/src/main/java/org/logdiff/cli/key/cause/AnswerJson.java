@@ -83,7 +83,10 @@ public record AnswerJson(
     return new Written(
         partition,
         /* key= */ KeyJson.of(
-            keys.inPartition(partition, new KeyEvidence(stored.key().bytes())), keys),
+            keys.inPartition(partition, new KeyEvidence(stored.key().bytes())),
+            keys,
+            partition,
+            List.of()),
         write.offset(),
         write.timestampMs(),
         /* producerId= */ write.producerId() < 0 ? null : write.producerId(),

@@ -38,6 +38,17 @@ public final class KeyForms implements KeyForm.Reader {
     this.decoder = decoder;
   }
 
+  /** The JSON that a key decodes to by its schema, or else its own bytes. */
+  public Bytes readable(String topic, Bytes key) {
+    return decoder.mayHaveSchema(RecordDecoder.Part.KEY, key, List.of())
+        ? decoder
+            .decode(RecordDecoder.Part.KEY, topic, key, List.of())
+            .translation()
+            .map(Bytes::ofUtf8)
+            .orElse(key)
+        : key;
+  }
+
   @Override
   public KeyForm key(String topic, Bytes key, List<RecordHeader> headers) {
     boolean mayBeEncoded = decoder.mayHaveSchema(Part.KEY, key, headers) || beginsAsJson(key);

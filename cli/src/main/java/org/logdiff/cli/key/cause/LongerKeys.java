@@ -1,7 +1,9 @@
 package org.logdiff.cli.key.cause;
 
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.row.Escaped;
@@ -18,7 +20,7 @@ public final class LongerKeys {
   private final Bytes text;
   private final Set<TopicPartition> partitions = new TreeSet<>();
   private boolean isJsonField;
-  private Bytes example;
+  private final Set<Bytes> examples = new LinkedHashSet<>();
 
   public LongerKeys(Bytes typed) {
     text = typed;
@@ -38,8 +40,11 @@ public final class LongerKeys {
         partitions.add(partition);
         boolean isField =
             (before == '"' && after == '"') || (before == ':' && (after == ',' || after == '}'));
-        if (example == null || (isField && !isJsonField)) {
-          example = key;
+        if (isField && !isJsonField) {
+          examples.clear();
+        }
+        if (examples.size() <= MOST_NAMED && (isField || !isJsonField)) {
+          examples.add(key);
         }
         isJsonField |= isField;
       }
@@ -53,18 +58,30 @@ public final class LongerKeys {
     if (partitions.isEmpty()) {
       return;
     }
-    String where =
-        "keys in "
-            + Words.some(partitions.stream().map(Shown::partition).toList(), MOST_NAMED)
-            + " contain this text"
-            + (keys.showsAll() ? ", such as " + Escaped.of(example.toArray()) : "");
-    String search = "To see those keys, put the text between slashes, as in logdiff key /TEXT/.";
+    String lead =
+        "No record has exactly this key, but %s in %s %s this text%s."
+            .formatted(
+                examples.size() == 1 ? "a key" : "keys",
+                Words.some(partitions.stream().map(Shown::partition).toList(), MOST_NAMED),
+                examples.size() == 1 ? "contains" : "contain",
+                keys.showsAll() ? ": " + listed() : "");
+    String search =
+        "To see %s, put the text between slashes, as in logdiff key /TEXT/."
+            .formatted(examples.size() == 1 ? "its records" : "those keys");
     if (isJsonField) {
-      ofAbsentKey.replaceBy(
-          ofAbsentKey.cause(), "No record has exactly this key, but some " + where + ".");
+      ofAbsentKey.replaceBy(ofAbsentKey.cause(), lead);
       ofAbsentKey.advise(search);
     } else {
-      ofAbsentKey.detail("Some longer " + where + ". " + search);
+      ofAbsentKey.leadWith(
+          lead + " " + search + " The rest of this answer is about the exact key.");
     }
+  }
+
+  private String listed() {
+    return examples.stream()
+            .limit(MOST_NAMED)
+            .map(key -> Escaped.of(key.toArray()))
+            .collect(Collectors.joining(", "))
+        + (examples.size() > MOST_NAMED ? " and more" : "");
   }
 }

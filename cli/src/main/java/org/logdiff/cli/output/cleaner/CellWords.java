@@ -36,8 +36,10 @@ final class CellWords {
     String sentence =
         switch (cell.fate()) {
           case KEPT_AS_LATEST ->
-              forEver
-                  + (isBehind ? ", unless it fetches the key again: " : ": ")
+              (isBehind && !column.hasRetention()
+                      ? "Kept until this replica fetches a newer record of the key"
+                      : forEver)
+                  + (isBehind && column.hasRetention() ? " or a newer record replaces it: " : ": ")
                   + (cell.markerOffset() == null
                       ? ""
                       : "the marker at " + cell.markerOffset() + " commits it, and ")

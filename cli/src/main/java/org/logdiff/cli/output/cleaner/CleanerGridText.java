@@ -1,19 +1,27 @@
 package org.logdiff.cli.output.cleaner;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.logdiff.analysis.evidence.words.Words;
 import org.logdiff.cli.console.Paint.Style;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.text.Page;
 import org.logdiff.cli.output.text.Wrapping;
 
-/** Lays the cleaners' table out for a terminal. Each cell is wrapped within its column. */
+/**
+ * Lays the cleaners' table out for a terminal. Each cell is wrapped within its column. Where the
+ * columns would be too narrow to read, each row becomes a list.
+ */
 public final class CleanerGridText {
   private static final int INDENT = 2;
   private static final int GAP_COLUMNS = 2;
   private static final int LEAST_COLUMNS = 10;
+  private static final int LEAST_CELL_COLUMNS = 18;
   private static final int MOST_CELL_COLUMNS = 36;
 
   private final Page page;
@@ -32,7 +40,7 @@ public final class CleanerGridText {
             .reduce(LEAST_COLUMNS, Math::max);
     int share =
         (page.tableWidth() - INDENT - labelColumns) / (grid.headings().size() - 1) - GAP_COLUMNS;
-    cellColumns = Math.max(LEAST_COLUMNS, Math.min(MOST_CELL_COLUMNS, share));
+    cellColumns = Math.min(MOST_CELL_COLUMNS, share);
   }
 
   public void render() throws IOException {
@@ -44,17 +52,34 @@ public final class CleanerGridText {
         page.paragraph(INDENT, block.caption());
         page.blank();
       }
-      if (isFirst || !block.caption().isEmpty()) {
+      boolean fits = cellColumns >= LEAST_CELL_COLUMNS;
+      if (fits && (isFirst || !block.caption().isEmpty())) {
         row(Style.STRONG, grid.headings());
       }
       isFirst = false;
       for (List<String> row : block.rows()) {
-        row(Style.PLAIN, row);
+        if (fits) {
+          row(Style.PLAIN, row);
+        } else {
+          list(row);
+        }
         page.blank();
       }
     }
     for (String note : grid.notes()) {
       page.heading(INDENT, Style.FAINT, note);
+    }
+  }
+
+  /** The brokers that have the same cell share a line. */
+  private void list(List<String> cells) throws IOException {
+    page.heading(INDENT, Style.STRONG, cells.getFirst());
+    Map<String, List<String>> brokers = new LinkedHashMap<>();
+    for (int i = 1; i < cells.size(); i++) {
+      brokers.computeIfAbsent(cells.get(i), _ -> new ArrayList<>()).add(grid.headings().get(i));
+    }
+    for (Map.Entry<String, List<String>> each : brokers.entrySet()) {
+      page.item(INDENT, "- ", Words.and(each.getValue()) + ": " + each.getKey());
     }
   }
 

@@ -56,7 +56,7 @@ public record FindingJson(
         finding.replica(),
         finding.offset(),
         /* candidateOffsets= */ finding.candidateOffsets().stream().map(Names::of).toList(),
-        /* key= */ KeyJson.of(finding.key(), keys),
+        /* key= */ KeyJson.of(finding.key(), keys, "", finding.exhibits()),
         finding.producerId(),
         /* summary= */ FindingCertainty.summaryOf(finding),
         /* reasoning= */ finding.reasoning().stream().map(StepJson::of).toList(),

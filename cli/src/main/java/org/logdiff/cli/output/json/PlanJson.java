@@ -175,7 +175,7 @@ public record PlanJson(
                       : action.type() == ApplicationAction.CHECK_REWRITTEN_KEYS
                           ? target.assessment().disputes().downstream().rewrittenKeys()
                           : askedIn(target, asked),
-              key -> KeyJson.of(key, keys)),
+              key -> KeyJson.of(key, keys, target.partition(), List.of())),
           /* offsets= */ action.type() == ClusterAction.COMMIT_TRANSACTION
               ? target.startOffsets()
               : isOfOffsets ? target.offsets() : List.of(),

@@ -1,16 +1,21 @@
 package org.logdiff.cli.output.key;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.logdiff.analysis.diagnosis.compare.impact.Impacts;
+import org.logdiff.analysis.inspect.RecordFilter;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.ExhibitContent;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
+import org.logdiff.cli.output.decode.DecodedField;
 import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.format.Bytes;
 import org.logdiff.format.TopicPartition;
+import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordBatchHeader;
+import org.logdiff.format.batch.RecordHeader;
 import org.logdiff.format.privacy.Shown;
 
 /**
@@ -21,7 +26,7 @@ import org.logdiff.format.privacy.Shown;
  * @param revealed the hash, or its beginning, of a key that is shown even so; empty for none
  * @param salt with which hashes are made; empty for hashes that anyone can make
  * @param showsBytes whether the report has the bytes of the records that it cites
- * @param decoder makes the keys that are shown readable, in text for people
+ * @param decoder makes the keys that are shown readable
  */
 public record KeyDisclosure(
     boolean showsAll,
@@ -143,6 +148,36 @@ public record KeyDisclosure(
         .filter(named -> shows(key.bytes()))
         .map(named -> Impacts.decoded(named.topic(), key))
         .orElse(key);
+  }
+
+  /**
+   * Decodes an application's key that is shown. Its schema id may be in a header of the evidence.
+   *
+   * @param partition such as {@code foo-0}; empty if it is unknown
+   */
+  public DecodedField bySchema(KeyEvidence key, String partition, List<Exhibit> exhibits) {
+    if (shows(key.bytes())) {
+      for (Exhibit exhibit : exhibits) {
+        Optional<Record> record =
+            decoder.recordIn(exhibit, each -> each.key().equals(Optional.of(key.bytes())));
+        if (record.isPresent()) {
+          return inTopic(key, RecordFilter.topicOf(exhibit.file()), record.get().headers());
+        }
+      }
+    }
+    return withHeaders(key, partition, List.of());
+  }
+
+  /** The same with the headers of a record that has the key. */
+  public DecodedField withHeaders(KeyEvidence key, String partition, List<RecordHeader> headers) {
+    return inTopic(
+        key, TopicPartition.parse(partition).map(TopicPartition::topic).orElse(""), headers);
+  }
+
+  private DecodedField inTopic(KeyEvidence key, String topic, List<RecordHeader> headers) {
+    return key.decoded() == null && shows(key.bytes())
+        ? decoder.decode(RecordDecoder.Part.KEY, topic, key.bytes(), headers)
+        : DecodedField.NOTHING;
   }
 
   /** Whether this key was asked for by its hash. */

@@ -143,6 +143,8 @@ final class RedactedCopy {
       case "racks" ->
           of(value, rack -> rack.isEmpty() ? rack : "rack-" + salt.digest(rack).substring(0, 8));
       case "group" -> of(value, Shown::group);
+      case "clientId" -> of(value, id -> "client-" + salt.digest(id).substring(0, 8));
+      case "clientHost" -> of(value, host -> "host-" + salt.digest(host).substring(0, 8));
       case "transactionalId" -> of(value, Shown::transactionalId);
       case "directories" -> of(value, Shown::fileName);
       case "fingerprint", "earlierFingerprint", "aliases" -> of(value, this::fingerprint);

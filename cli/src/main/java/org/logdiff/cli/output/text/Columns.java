@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.logdiff.cli.console.Paint.Style;
 
 /** A table whose columns are as wide as their cells. */
@@ -38,13 +39,34 @@ public final class Columns {
     return widths;
   }
 
+  /** Each row is one line, even if the terminal has to break it. */
   public void render(Page page, int indent) throws IOException {
+    render(page, indent, widths(page), IntStream.range(0, alignments.length()).boxed().toList());
+  }
+
+  /** The columns that do not fit go into a further table, which repeats the first column. */
+  public void renderInParts(Page page, int indent) throws IOException {
     int[] widths = widths(page);
+    List<Integer> columns = new ArrayList<>(List.of(0));
+    for (int i = 1; i < widths.length; i++) {
+      int used = indent + columns.stream().mapToInt(each -> widths[each] + 2).sum();
+      if (columns.size() > 1 && used + widths[i] > page.tableWidth()) {
+        render(page, indent, widths, columns);
+        page.blank();
+        columns = new ArrayList<>(List.of(0));
+      }
+      columns.add(i);
+    }
+    render(page, indent, widths, columns);
+  }
+
+  private void render(Page page, int indent, int[] widths, List<Integer> columns)
+      throws IOException {
     StringBuilder line = new StringBuilder();
     for (int r = 0; r < rows.size(); r++) {
       line.setLength(0);
       line.repeat(' ', indent);
-      for (int i = 0; i < widths.length; i++) {
+      for (int i : columns) {
         String cell = rows.get(r)[i];
         int fill = widths[i] - page.columns(cell);
         int before = alignments.charAt(i) == 'r' ? fill : 0;

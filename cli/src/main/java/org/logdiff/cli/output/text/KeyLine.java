@@ -1,22 +1,17 @@
 package org.logdiff.cli.output.text;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.logdiff.analysis.evidence.words.Figures;
-import org.logdiff.analysis.inspect.RecordFilter;
 import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.KeyEvidence;
 import org.logdiff.analysis.report.NamedText;
 import org.logdiff.cli.console.Printable;
 import org.logdiff.cli.output.decode.DecodedField;
-import org.logdiff.cli.output.decode.RecordDecoder;
 import org.logdiff.cli.output.key.KeyDisclosure;
 import org.logdiff.cli.output.key.WellFormedText;
 import org.logdiff.format.Bytes;
-import org.logdiff.format.TopicPartition;
-import org.logdiff.format.batch.Record;
 import org.logdiff.format.batch.RecordHeader;
 
 /** A key in one phrase: as much of it as was asked for. */
@@ -57,7 +52,7 @@ public final class KeyLine {
   }
 
   private String of(KeyEvidence evidence, List<Exhibit> exhibits) {
-    return of(evidence, decode(evidence, "", exhibits));
+    return of(evidence, disclosure.bySchema(evidence, "", exhibits));
   }
 
   /** The same for a few more keys that are shown together, and must not be cut to the same text. */
@@ -94,34 +89,12 @@ public final class KeyLine {
     }
     return key.decoded() != null
         ? "[" + disclosure.decoded(key, printable::quoted) + "]"
-        : content(key.bytes(), decode(key, topicOf(partition), exhibits));
+        : content(key.bytes(), disclosure.bySchema(key, partition, exhibits));
   }
 
   /** A name from the evidence that is no key, such as a transactional id. */
   public String quoted(String name) {
     return disclosure.salt().isPresent() ? name : printable.quoted(name);
-  }
-
-  private DecodedField decode(KeyEvidence evidence, String topic, List<Exhibit> exhibits) {
-    Bytes key = evidence.bytes();
-    if (disclosure.shows(key)) {
-      for (Exhibit exhibit : exhibits) {
-        Optional<Record> record =
-            disclosure.decoder().recordIn(exhibit, each -> each.key().equals(Optional.of(key)));
-        if (record.isPresent()) {
-          return decodeWithHeaders(
-              evidence, RecordFilter.topicOf(exhibit.file()), record.get().headers());
-        }
-      }
-    }
-    return decodeWithHeaders(evidence, topic, List.of());
-  }
-
-  private DecodedField decodeWithHeaders(
-      KeyEvidence key, String topic, List<RecordHeader> headers) {
-    return key.decoded() == null && disclosure.shows(key.bytes())
-        ? disclosure.decoder().decode(RecordDecoder.Part.KEY, topic, key.bytes(), headers)
-        : DecodedField.NOTHING;
   }
 
   public String of(KeyEvidence key) {
@@ -145,11 +118,7 @@ public final class KeyLine {
   /** The same with the headers of a record that has the key. */
   public String of(String partition, KeyEvidence key, List<RecordHeader> headers) {
     KeyEvidence named = disclosure.inPartition(partition, key);
-    return of(named, decodeWithHeaders(named, topicOf(partition), headers));
-  }
-
-  private static String topicOf(String partition) {
-    return TopicPartition.parse(partition).map(TopicPartition::topic).orElse("");
+    return of(named, disclosure.withHeaders(named, partition, headers));
   }
 
   /** Words with names that were read from keys. */

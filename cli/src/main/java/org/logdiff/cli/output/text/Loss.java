@@ -19,6 +19,7 @@ import org.logdiff.analysis.diagnosis.assess.LossDetail.Period;
 import org.logdiff.analysis.diagnosis.assess.MarkerKeyCount;
 import org.logdiff.analysis.diagnosis.assess.MissedKinds;
 import org.logdiff.analysis.diagnosis.assess.Placement;
+import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
 import org.logdiff.analysis.report.OffsetRange;
@@ -220,6 +221,14 @@ public record Loss(List<PlacedFinding> findings) {
         keys.count(),
         keys.isCountExact() && (count() == 1 || isCountExact()),
         null);
+  }
+
+  /** The evidence of the first findings, whose records have the example {@link #keys}. */
+  public List<Exhibit> exampleExhibits() {
+    return findings.stream()
+        .limit(Keys.MOST_EXAMPLES)
+        .flatMap(each -> each.finding().exhibits().stream())
+        .toList();
   }
 
   /** The gravest effect on consumers while the replica is the leader. */

@@ -14,7 +14,6 @@ import org.logdiff.analysis.evidence.replica.BrokerId;
 import org.logdiff.analysis.evidence.words.Figures;
 import org.logdiff.analysis.evidence.words.Times;
 import org.logdiff.analysis.evidence.words.Words;
-import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.cli.console.Printable;
 
@@ -72,6 +71,24 @@ public final class LossWords {
         + where
         + place()
         + decision();
+  }
+
+  /**
+   * As in {@code the aborted record "refund-7" of transaction "refunds"}; empty unless the keys of
+   * aborted records that are served can be shown.
+   */
+  public Optional<String> abortedRecords() {
+    return loss.kind() == Lack.ABORT
+            && loss.symptom() == Symptom.ABORTED_READ
+            && lostKeys.count() > 0
+            && !hidesKeys()
+        ? Optional.of(
+            "the "
+                + Symptom.ABORTED_READ.object(lostKeys.count() == 1)
+                + " "
+                + Words.and(keyList())
+                + owner())
+        : Optional.empty();
   }
 
   /** Sentences. They go into tickets, so they name no option. */
@@ -223,11 +240,10 @@ public final class LossWords {
     if (span.count() == 1) {
       return ", at offset " + span.first();
     }
-    return ", within offsets "
-        + range(span)
-        + loss.likeliestOffsets()
-            .map(at -> ", probably " + (at.count() == 1 ? "at " : "in ") + range(at))
-            .orElse("");
+    return loss.likeliestOffsets()
+        .filter(at -> at.count() == 1)
+        .map(at -> ", probably at offset %s, otherwise in %s".formatted(at.first(), range(span)))
+        .orElse(", within offsets " + range(span));
   }
 
   private String decision() {
@@ -369,18 +385,13 @@ public final class LossWords {
 
   /** The {@link KeyLine} that also keeps the example keys of this loss apart. */
   public KeyLine amongExamples() {
-    return keys == null ? null : keys.among(loss.partition(), lostKeys.examples(), exhibits());
+    return keys == null
+        ? null
+        : keys.among(loss.partition(), lostKeys.examples(), loss.exampleExhibits());
   }
 
   private List<String> examples() {
-    return amongExamples().inShort(loss.partition(), lostKeys.examples(), exhibits());
-  }
-
-  private List<Exhibit> exhibits() {
-    return loss.findings().stream()
-        .limit(LossDetail.Keys.MOST_EXAMPLES)
-        .flatMap(each -> each.finding().exhibits().stream())
-        .toList();
+    return amongExamples().inShort(loss.partition(), lostKeys.examples(), loss.exampleExhibits());
   }
 
   private static String atLeast(boolean isExact) {

@@ -109,7 +109,7 @@ public final class Phrases {
   }
 
   /** As in {@code brokers 1 and 3}, or the names themselves if one is that of a directory. */
-  static String brokers(Collection<String> names) {
+  public static String brokers(Collection<String> names) {
     List<String> sorted =
         names.stream()
             .distinct()

@@ -22,6 +22,7 @@ class ReadmePictureTest {
           "Pause compaction, back up the replicas, and save the 3 keys",
           "Rebuild foo-0 on broker 2: move directory foo-0 away, then start broker 2",
           "Compare again, then resume compaction",
+          "Tell the owners of the aborted records in foo-0",
           "If consumers have stored wrong data, produce the right records");
 
   @Test

@@ -431,7 +431,7 @@ class DecodingCommandsTest {
   }
 
   @Test
-  void storedDocumentsAndScriptsKeepTheBytes() throws IOException {
+  void documentsHaveDecodedKeysBesideTheBytesAndScriptsOnlyTheBytes() throws IOException {
     Path json = results.resolve("json");
     Path script = results.resolve("script");
     String keys =
@@ -449,13 +449,20 @@ class DecodingCommandsTest {
             "--remedy-script",
             script);
     assertHas(keys, "0x" + ORDERS.get(0).at("/key/hex").asString());
-    String all =
-        keys
-            + Files.readString(json)
-            + Files.readString(script)
-            + out(1, "key", "/eu/", cluster, "-k", "--show-values", "-j", "-");
-    assertFalse(all.contains("region") || all.contains("country"), all);
+    String bytes = keys + Files.readString(script);
+    assertFalse(bytes.contains("region"), bytes);
+    for (String document :
+        List.of(
+            Files.readString(json),
+            out(1, "key", "/eu/", cluster, "-k", "--show-values", "-j", "-"))) {
+      assertTrue(
+          document.matches("(?s).*\"(base64|text)\" : [^\n]*\\s+\"json\" : \\{[^\n]*\"region\".*"),
+          document);
+      assertFalse(document.contains("country"), document);
+    }
     run(0, "verify-evidence", json, cluster);
+    Files.writeString(json, Files.readString(json).replace("\"region\":\"eu", "\"region\":\"us"));
+    run(1, "verify-evidence", json, cluster);
   }
 
   @Test

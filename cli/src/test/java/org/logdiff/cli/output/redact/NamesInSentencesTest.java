@@ -55,6 +55,8 @@ class NamesInSentencesTest {
           "partitions",
           "group",
           "racks",
+          "clientId",
+          "clientHost",
           "transactionalId",
           "directories",
           "fingerprint",

@@ -216,7 +216,7 @@ public final class ApplicationTrial {
     while (script.until(QUESTION) != null) {
       script.type("yes");
     }
-    script.ends(0, "The steps for the applications are still to be done");
+    script.ends(0, "are for the applications, and are still to be done");
     expect(0, compare().status(), "the status of the comparison after the repair");
     pass("the plan's script repairs both replicas, and ends with the steps for the applications");
   }

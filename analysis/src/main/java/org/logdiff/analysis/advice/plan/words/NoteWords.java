@@ -185,6 +185,11 @@ record NoteWords(Subject subject) {
               "If a broker has been down since then, copy its directory before it starts: it may still have the records. "
                   + subject.writingAgain("Write again what is missing.")
                   + " Then give the fingerprint to --known.");
+      case TELL_OWNERS ->
+          new AdviceBuilder("Tell the owners of the aborted records in " + partitions)
+              .say(
+                  "The leader has served these records as committed. Consumers may have acted on them, and no repair takes that back. The comparison names their keys with --show-keys, and the groups that may have read them. After the rebuild, give it the backup.")
+              .build();
       case ASK_ABOUT_TRANSACTION ->
           note(
               "Check how applications were affected by the transactions in " + partitions,

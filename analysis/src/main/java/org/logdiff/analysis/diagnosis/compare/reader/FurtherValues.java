@@ -36,7 +36,11 @@ final class FurtherValues {
    * them.
    */
   record Part(
-      Finding example, WrongRecords first, Passage passage, List<FurtherKeys.Member> members) {}
+      Finding example, WrongRecords first, Passage passage, List<FurtherKeys.Member> members) {
+    Part with(Passage other) {
+      return new Part(example, first, other, members);
+    }
+  }
 
   /** The sets have indexes of values. A value can have been passed several times. */
   private static final class Passed {

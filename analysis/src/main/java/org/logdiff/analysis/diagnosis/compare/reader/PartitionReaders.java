@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.logdiff.analysis.diagnosis.assess.CitedFindings;
@@ -27,6 +28,7 @@ import org.logdiff.analysis.evidence.witness.GroupPosition;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.GroupJoin;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.GroupStanding.Standing;
 import org.logdiff.analysis.report.OffsetRange;
@@ -39,6 +41,7 @@ import org.logdiff.analysis.report.ReplicaSummary;
 final class PartitionReaders implements Consumer<GroupPosition> {
   private final PartitionDraft draft;
   private final AheadOfLog ahead;
+  private final Function<String, List<GroupJoin>> joins;
   private final NavigableMap<Long, Integer> leaders = new TreeMap<>();
   private final NavigableMap<Long, List<WrongRecords>> wrong = new TreeMap<>();
   private final List<FurtherValues> further;
@@ -51,9 +54,15 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     /** By the time at which a wrong replica returned, the last commit before that. */
     final Map<Long, GroupPosition> beforeReturn = new HashMap<>();
 
+    final Rereads rereads;
+
     GroupPosition last;
     GroupPosition aheadOfLog;
     boolean isDeleted;
+
+    Group(Rereads rereads) {
+      this.rereads = rereads;
+    }
 
     Optional<UnreadTombstone> unreadTombstone(WrongRecords records) {
       return UnreadTombstone.of(records, beforeReturn.get(records.returnedMs()), last);
@@ -72,7 +81,12 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     }
   }
 
-  PartitionReaders(PartitionDraft draft, List<PartitionEvent> events) {
+  /**
+   * @param joins the changes of a group's members, as far as its log has been read
+   */
+  PartitionReaders(
+      PartitionDraft draft, List<PartitionEvent> events, Function<String, List<GroupJoin>> joins) {
+    this.joins = joins;
     this.draft = draft;
     for (PartitionEvent event : events) {
       if (event.kind() == PartitionEvent.Kind.CREATED) {
@@ -114,7 +128,10 @@ final class PartitionReaders implements Consumer<GroupPosition> {
 
   @Override
   public void accept(GroupPosition position) {
-    Group group = groups.computeIfAbsent(position.group(), name -> new Group());
+    Group group =
+        groups.computeIfAbsent(
+            position.group(),
+            name -> new Group(new Rereads(joins.apply(name), leaders, draft.followerReads())));
     GroupPosition before = group.isDeleted ? null : group.last;
     group.isDeleted = position.offset() < 0;
     // As when the topic was deleted: what came before may be of another topic of that name.
@@ -127,6 +144,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     }
     pass(group, before == null ? 0 : before.offset(), position.offset(), before, position);
     group.last = position;
+    group.rereads.committed(position.atMs());
     returnsMs.tailSet(position.atMs(), false).forEach(ms -> group.beforeReturn.put(ms, position));
     if (ahead.why(position).isPresent()) {
       group.aheadOfLog = position;
@@ -279,6 +297,8 @@ final class PartitionReaders implements Consumer<GroupPosition> {
                     values
                         .partsOf(group.last, notYet(group, replica), group::unreadTombstone)
                         .stream()))
+        .map(part ->
+            part.with(group.rereads.corrected(part.passage(), part.first(), group.isDeleted)))
         .filter(part ->
             !group.isDeleted || part.passage().standing().compareTo(Standing.MAY_HAVE_READ) <= 0)
         .sorted(Comparator.comparingLong(part -> part.first().firstOffset()))
@@ -304,19 +324,23 @@ final class PartitionReaders implements Consumer<GroupPosition> {
     int more = own.size() + members.size() - 1;
     Passage first = alike.get(0).passage();
     return standing(
-        group,
-        first.standing(),
-        replica,
-        CitedFindings.of(
-            alike.stream().map(part -> part.example().fingerprint()).distinct().toList(),
-            own,
-            members),
-        alike.get(0).first().inWords()
-            + (more == 0 ? "" : " (and " + more + " more)")
-            + ": "
-            + first.inWords(),
-        null,
-        first.commits());
+            group,
+            first.standing(),
+            replica,
+            CitedFindings.of(
+                alike.stream().map(part -> part.example().fingerprint()).distinct().toList(),
+                own,
+                members),
+            alike.get(0).first().inWords()
+                + (more == 0 ? "" : " (and " + more + " more)")
+                + ": "
+                + first.inWords(),
+            null,
+            first.commits())
+        .withJoins(
+            group.last.isShareGroup()
+                ? List.of()
+                : group.rereads.exposedTo(alike.getFirst().first()));
   }
 
   private Passage passage(Group group, WrongRecords records) {
@@ -416,6 +440,7 @@ final class PartitionReaders implements Consumer<GroupPosition> {
         commits.get(commits.size() - 1).atMs(),
         statement,
         lag,
-        commits.stream().map(GroupPosition::exhibit).toList());
+        commits.stream().map(GroupPosition::exhibit).toList(),
+        List.of());
   }
 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import org.logdiff.analysis.diagnosis.assess.FollowerReads;
 import org.logdiff.analysis.evidence.witness.GroupPosition;
@@ -76,31 +77,9 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
     Set<Integer> possible = during(leaders, earliestMs, after.atMs());
     // A share group always reads from the leader.
     FollowerReads followers = after.isShareGroup() ? FollowerReads.NONE : reads;
-    if (!possible.isEmpty() && records.nodeId() != null && !possible.contains(records.nodeId())) {
-      if (possible.stream()
-          .anyMatch(leader ->
-              leader >= 0
-                  && followers.reach(records.nodeId(), leader) != FollowerReads.Answer.NO)) {
-        return new Passage(
-            Standing.MAY_HAVE_READ,
-            before,
-            after,
-            replica
-                + " was not the leader at that time, but a consumer with client.rack can fetch from a follower"
-                + (followers.reach(records.nodeId()) == FollowerReads.Answer.YES
-                    ? ""
-                    : " if the brokers set replica.selector.class"));
-      }
-      return records.sources().stream()
-          .filter(possible::contains)
-          .findFirst()
-          .map(source ->
-              new Passage(
-                  Standing.MAY_HAVE_READ,
-                  before,
-                  after,
-                  replica
-                      + " may have copied the fault from the broker that was the leader at about that time"))
+    if (isOtherLeader(records, possible)) {
+      return pastOtherLeader(records, possible, followers)
+          .map(why -> new Passage(Standing.MAY_HAVE_READ, before, after, why))
           .orElse(
               new Passage(
                   Standing.SPARED, before, after, replica + " was not the leader at that time"));
@@ -141,9 +120,34 @@ record Passage(Standing standing, GroupPosition before, GroupPosition after, Str
                     : replica + " was the leader at about that time");
   }
 
+  /** Whether the replica is known to be none of the possible leaders. */
+  static boolean isOtherLeader(WrongRecords records, Set<Integer> possible) {
+    return !possible.isEmpty() && records.nodeId() != null && !possible.contains(records.nodeId());
+  }
+
+  /** Why a consumer may have got the records although other brokers led; empty if it cannot. */
+  static Optional<String> pastOtherLeader(
+      WrongRecords records, Set<Integer> possible, FollowerReads followers) {
+    String replica = records.finding().replica();
+    if (possible.stream()
+        .anyMatch(leader ->
+            leader >= 0 && followers.reach(records.nodeId(), leader) != FollowerReads.Answer.NO)) {
+      return Optional.of(
+          replica
+              + " was not the leader at that time, but a consumer with client.rack can fetch from a follower"
+              + (followers.reach(records.nodeId()) == FollowerReads.Answer.YES
+                  ? ""
+                  : " if the brokers set replica.selector.class"));
+    }
+    return Collections.disjoint(records.sources(), possible)
+        ? Optional.empty()
+        : Optional.of(
+            replica
+                + " may have copied the fault from the broker that was the leader at about that time");
+  }
+
   /** Empty if unknown. */
-  private static Set<Integer> during(
-      NavigableMap<Long, Integer> leaders, long fromMs, long untilMs) {
+  static Set<Integer> during(NavigableMap<Long, Integer> leaders, long fromMs, long untilMs) {
     Long since = leaders.floorKey(fromMs);
     return since == null || untilMs < fromMs
         ? Set.of()

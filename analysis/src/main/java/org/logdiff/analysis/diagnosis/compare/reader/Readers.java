@@ -13,6 +13,7 @@ import org.logdiff.analysis.diagnosis.invariant.MisplacedGroups;
 import org.logdiff.analysis.evidence.config.GivenConfig;
 import org.logdiff.analysis.evidence.witness.ClusterMetadataLog;
 import org.logdiff.analysis.evidence.witness.GroupLogs;
+import org.logdiff.analysis.evidence.witness.GroupMembers;
 import org.logdiff.analysis.evidence.witness.GroupPlacement;
 import org.logdiff.analysis.evidence.witness.PartitionEvent;
 import org.logdiff.analysis.report.Finding;
@@ -77,10 +78,12 @@ public final class Readers {
               + " so a group that committed beyond a log end offset is not detected");
       return;
     }
+    GroupMembers members = new GroupMembers();
     Map<String, PartitionReaders> readers = new HashMap<>();
     for (PartitionDraft draft : drafts) {
       if (!draft.replicas().isEmpty()) {
-        PartitionReaders ofPartition = new PartitionReaders(draft, events.apply(draft));
+        PartitionReaders ofPartition =
+            new PartitionReaders(draft, events.apply(draft), members::of);
         readers.put(draft.partition(), ofPartition);
         readers.put(draft.topicId() + ":" + draft.topicPartition().partition(), ofPartition);
       }
@@ -90,12 +93,14 @@ public final class Readers {
             Stream.concat(
                 logs.topics().stream(),
                 drafts.stream().map(draft -> draft.topicPartition().topic())));
-    logs.readByGroup(log ->
-        (group, partition) -> {
-          // The application of a changelog commits in other topics, which need not be compared.
-          streams.note(group);
-          return readers.get(partition);
-        });
+    logs.readByGroup(
+        log ->
+            (group, partition) -> {
+              // The application of a changelog commits in other topics, which need not be compared.
+              streams.note(group);
+              return readers.get(partition);
+            },
+        drafts.stream().allMatch(draft -> draft.findings().isEmpty()) ? null : members);
     for (PartitionDraft draft : drafts) {
       if (!draft.replicas().isEmpty()) {
         readers.get(draft.partition()).finish(exhibits);

@@ -139,6 +139,17 @@ record WrongRecords(
         .orElse(Long.MAX_VALUE);
   }
 
+  /** No consumer can have got the records before this time; {@link Long#MAX_VALUE} if not yet. */
+  long servedFromMs() {
+    return isReplicaStillBehind
+        ? Long.MAX_VALUE
+        : finding.timeline().stream()
+            .filter(entry -> entry.isAbsence() && sources.isEmpty())
+            .mapToLong(absence -> Objects.requireNonNullElse(absence.untilMs(), Long.MAX_VALUE))
+            .min()
+            .orElse(wrongFromMs);
+  }
+
   /** The value of another key of the same loss. */
   WrongRecords at(long offset) {
     return new WrongRecords(

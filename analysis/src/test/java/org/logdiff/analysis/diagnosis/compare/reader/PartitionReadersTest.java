@@ -37,6 +37,7 @@ import org.logdiff.analysis.report.Exhibit;
 import org.logdiff.analysis.report.Finding;
 import org.logdiff.analysis.report.FindingBuilder;
 import org.logdiff.analysis.report.FindingKind;
+import org.logdiff.analysis.report.GroupJoin;
 import org.logdiff.analysis.report.GroupStanding;
 import org.logdiff.analysis.report.OffsetRange;
 import org.logdiff.analysis.report.PartitionReport;
@@ -167,6 +168,7 @@ class PartitionReadersTest {
         events.stream().filter(e -> e.leader() == 2).findFirst().orElseThrow().timestampMs();
     long readMs = secondLeadsMs + (leader == 2 ? 1_000_000 : -1_000_000);
     Commits readers = new Commits(report, events);
+    readers.joins.add(new GroupJoin("app", GroupJoin.Kind.JOIN, null, readMs - 2000, "a", "b"));
     readers.accept(position(0, -1, readMs - 1000));
     readers.accept(position(5, -1, readMs));
     assertEquals(
@@ -249,6 +251,7 @@ class PartitionReadersTest {
   private static final class Commits {
     final PartitionDraft draft;
     final PartitionReaders readers;
+    final List<GroupJoin> joins = new ArrayList<>();
 
     Commits(PartitionReport report, List<PartitionEvent> events) {
       draft =
@@ -261,7 +264,7 @@ class PartitionReadersTest {
       draft.setFindings(report.findings());
       draft.setEvidence(report.evidence());
       draft.setCluster(null, report.background().placement(), List.of());
-      readers = new PartitionReaders(draft, events);
+      readers = new PartitionReaders(draft, events, _ -> joins);
     }
 
     void accept(GroupPosition position) {
@@ -453,5 +456,47 @@ class PartitionReadersTest {
     assertEquals(
         GroupStanding.Standing.MAY_HAVE_READ,
         with("lost-tombstone", 2, -1).background().readers().get(0).standing());
+  }
+
+  /**
+   * Broker 2 leads for an hour. The group has passed the value while broker 1 led, and commits the
+   * same offset each minute.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    // the minutes of the last change of members, from broker 2's election; its kind; the standing
+    "-30, JOIN, SPARED",
+    "30, JOIN, MAY_HAVE_READ",
+    "30, REBALANCE, MAY_HAVE_READ",
+    "90, JOIN, SPARED",
+    "-30, REMOVED, SPARED",
+    "90, REMOVED, MAY_HAVE_READ",
+    "0, , MAY_HAVE_READ"
+  })
+  void noGroupIsClearedByItsCommittedOffsetsAlone(
+      long minutes, GroupJoin.Kind kind, GroupStanding.Standing expected) {
+    List<PartitionEvent> events = new ArrayList<>();
+    PartitionReport report =
+        compared(
+            History.history(
+                "k=1 a=1 | wait 900000 | away 2 | k=- a=2 b=1 | clean 1 3 | back 2 | wait 7200000 | leader 2 | wait 3600000 | leader 1"),
+            events);
+    long electedMs =
+        events.stream().filter(each -> each.leader() == 2).findFirst().orElseThrow().timestampMs();
+    Commits readers = new Commits(report, events);
+    GroupJoin change = new GroupJoin("app", kind, null, electedMs + minutes * 60_000, null, null);
+    if (kind != null) {
+      readers.joins.add(change);
+    }
+    for (long minute = -60; minute <= 120; minute++) {
+      readers.accept(position(5, -1, electedMs + minute * 60_000 + 1));
+    }
+
+    GroupStanding standing = result(readers).background().readers().getFirst();
+
+    assertEquals(expected, standing.standing(), standing.statement());
+    assertEquals(
+        kind == null || expected == GroupStanding.Standing.SPARED ? List.of() : List.of(change),
+        standing.joins());
   }
 }
