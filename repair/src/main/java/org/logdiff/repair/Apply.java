@@ -115,10 +115,16 @@ final class Apply {
     run.changes.end();
     KeyWriter.endBetweenBatches(run.operator::warn);
     try {
-      end("a signal");
+      endAfterSignal();
     } catch (IOException e) {
       run.operator.report(Stop.of(e));
     }
+  }
+
+  /** The steps may have ended the run meanwhile, and must be heard until they have finished. */
+  private synchronized void endAfterSignal() throws IOException {
+    run.operator.listenOnlyToThisThread();
+    end("a signal");
   }
 
   private synchronized void end(String with) throws IOException {

@@ -110,8 +110,11 @@ class ClosingTest {
     repair().ends(1, "closing.html");
 
     String page = read("closing.html");
-    assertTrue(page.contains("<h1>Not repaired yet. The last run has stopped in step"), page);
-    assertTrue(page.contains("What is still open"), page);
+    assertTrue(page.contains("<h1>Not repaired yet.</h1>"), page);
+    assertTrue(
+        page.matches(
+            "(?s).*<main><h2>What is still open</h2>\\s*<ul><li>The last run has stopped in step.*"),
+        page);
     verify(incident.tools.folder()).ends(0, "The report is verified.");
 
     incident.cluster.refusals.clear();

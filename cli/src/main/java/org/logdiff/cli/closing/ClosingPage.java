@@ -37,14 +37,14 @@ final class ClosingPage {
     html.begin("html", "lang", "en");
     PageHead.write(html, "logdiff: " + (isRepaired ? "repaired" : "not repaired yet"));
     html.begin("body").begin("header", "class", isRepaired ? "consistent" : "undetermined");
-    html.element("h1", closing.summary());
+    html.element("h1", isRepaired ? closing.summary() : "Not repaired yet.");
     if (isRepaired && !closing.forApplications().isEmpty()) {
       html.element("p", "Work is left for the applications.");
     }
     html.element(
         "p", "Closing report by logdiff " + closing.tool().version() + ".", "class", "kind");
     html.endLine().begin("main");
-    if (closing.stillOpen().size() > 1) {
+    if (!isRepaired) {
       section("What is still open", closing.stillOpen(), "");
     }
     boolean hasEvidence = !closing.backups().isEmpty();
@@ -118,7 +118,7 @@ final class ClosingPage {
     html.element("h2", "The evidence");
     html.element(
         "p",
-        "The repair's folder has the replicas as they were, with their keys and values, so do not attach it to a ticket. In that folder, the first command verifies this page without the cluster, and the second says what was wrong, with the keys:");
+        "The repair's folder has the replicas as they were, with their keys and values, so do not attach it to a ticket. In that folder, the first command verifies this page without the cluster, and the second shows the incident as it stood at the backup, with the keys:");
     html.lines(
         "pre",
         List.of(
@@ -160,7 +160,9 @@ final class ClosingPage {
             ? ""
             : ", transactional id \"" + loss.transactionalId() + "\"")
         + "."
-        + (loss.effect() == null ? "" : " " + loss.effect())
+        + (loss.effect() == null
+            ? ""
+            : " The comparison of the backup said: \"" + loss.effect() + "\"")
         + (loss.firstLeaderAt() == null
             ? ""
             : " That broker became the leader at " + time(loss.firstLeaderAt()) + ".");

@@ -190,9 +190,8 @@ public final class ShellCommand extends ConsoleCommand {
           .fetch()
           .notes()
           .forEach(note -> console.advise("Not fetched: " + note.what() + ": " + note.why()));
-      console.advise(
-          "The shell shows the replicas as they were at %s. The copies are removed when you leave it."
-              .formatted(Times.readable(System.currentTimeMillis())));
+      console.advise("These are copies from " + Times.readable(System.currentTimeMillis()) + ".");
+      console.advise("They are removed when you leave the shell.");
       List<Path> copies = fetched.fetch().directories();
       return browse(
           Stream.concat(directories.stream(), copies.stream().map(Path::toString)).toList(),

@@ -58,9 +58,7 @@ final class WhyCommand extends ShowingCommand {
     int status = DONE;
     if (areFetched(replicas)) {
       new EntryView(session()).around(asked, 1, 1);
-      session()
-          .say(
-              "A running broker does not give out its segments and checkpoints, so the cleaners' decisions are known only from the brokers' log dirs.");
+      text.ofFetchedReplicas();
     } else if (!showsTable(replicas, asked, text)) {
       for (HeldReplica replica : replicas) {
         CleaningReport report = replay(replica, asked);

@@ -41,6 +41,13 @@ public final class WhyText {
     }
   }
 
+  /** In place of the cleaners' decisions. */
+  void ofFetchedReplicas() throws IOException {
+    page.paragraph(
+        0,
+        "A running broker does not give out its segments and checkpoints, so the cleaners' decisions are known only from the brokers' log dirs.");
+  }
+
   /** What the comparison found about it. */
   void findings(long offset, List<Comparisons.Numbered> findings) throws IOException {
     page.blank();

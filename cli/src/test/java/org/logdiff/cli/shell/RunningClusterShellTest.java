@@ -32,7 +32,7 @@ class RunningClusterShellTest {
               "orders",
               "-k",
               "-c",
-              "ls; findings; cd orders-0; find key 18; show");
+              "ls; findings; cd orders-0; find key 18; show; why");
 
       String out = test.out().replaceAll("\\s+", " ");
       assertEquals(0, status, test.err());

@@ -30,6 +30,7 @@ public final class Operator {
   private Optional<String> heading = Optional.empty();
   private Optional<String> lastLine = Optional.empty();
   private int omissions;
+  private volatile Thread onlySpeaker;
 
   /**
    * @param acts false for a dry run, which asks nothing
@@ -45,7 +46,18 @@ public final class Operator {
     return console.inIsTerminal();
   }
 
+  /**
+   * After a signal, the steps go on until their next change, which is never made. So they must not
+   * announce it.
+   */
+  public void listenOnlyToThisThread() {
+    onlySpeaker = Thread.currentThread();
+  }
+
   public void say(String line) {
+    if (onlySpeaker != null && onlySpeaker != Thread.currentThread()) {
+      return;
+    }
     announce();
     console.out().println(console.printable().text(line));
     console.out().flush();

@@ -33,7 +33,12 @@ record UnreadTombstone(GroupPosition position, String why) {
             .map(LossDetail.Offsets::span)
             .orElse(new OffsetRange(records.firstOffset(), Long.MAX_VALUE - 1));
     long likeliest = Objects.requireNonNullElse(finding.offset(), possible.first());
-    if (last.offset() <= possible.last()) {
+    // On a busy topic the possible offsets reach nearly to the log end, where every group is.
+    boolean keepsUp =
+        beforeReturn != null
+            && beforeReturn.offset() > likeliest
+            && last.offset() - beforeReturn.offset() > possible.last() - last.offset();
+    if (last.offset() <= possible.last() && !keepsUp) {
       // Only a tombstone that some replica still has is observed.
       String fate =
           finding.confidence() == Confidence.OBSERVED

@@ -319,16 +319,21 @@ class PartitionReadersTest {
   /** The values are at 0 to 99 and their tombstones at 100 to 199. Broker 2 never leads. */
   @ParameterizedTest
   @CsvSource({
-    // the position during the outage, the position after it, the standings
-    "100, 100, MAY_MISS_TOMBSTONE",
-    "100, 202, MAY_MISS_TOMBSTONE",
-    "50, 50, MAY_MISS_TOMBSTONE NOT_YET",
-    "50, 202, MAY_MISS_TOMBSTONE SPARED",
-    "0, 202, SPARED",
-    "201, 202, SPARED"
+    // the position during the outage, its minutes before the return, the later position, the
+    // standings
+    "100, 10, 100, MAY_MISS_TOMBSTONE",
+    "100, 10, 202, MAY_MISS_TOMBSTONE",
+    "50, 10, 50, MAY_MISS_TOMBSTONE NOT_YET",
+    "50, 10, 202, MAY_MISS_TOMBSTONE SPARED",
+    "0, 10, 202, SPARED",
+    "201, 10, 202, SPARED",
+    "150, 10, 195, MAY_MISS_TOMBSTONE",
+    "150, 1, 160, MAY_MISS_TOMBSTONE",
+    "150, 1, 195, SPARED"
   })
   @Tag(Effort.SLOW)
-  void aGroupThatReadTheValueAndNotTheTombstoneIsNotSpared(long during, long after, String wanted) {
+  void aGroupThatReadTheValueAndNotTheTombstoneIsNotSpared(
+      long during, long minutes, long after, String wanted) {
     UnaryOperator<String> ofEach =
         value ->
             IntStream.range(0, 100)
@@ -345,7 +350,7 @@ class PartitionReadersTest {
       long backMs = events.get(events.size() - 1).timestampMs();
       Commits readers = new Commits(report, events);
       readers.accept(position(0, -1, events.get(0).timestampMs() + 400_000));
-      readers.accept(position(during, -1, backMs - 600_000));
+      readers.accept(position(during, -1, backMs - minutes * 60_000));
       readers.accept(position(after, -1, backMs + 600_000));
       assertEquals(
           wanted, standings(readers).stream().map(Enum::name).collect(Collectors.joining(" ")));
