@@ -151,7 +151,7 @@ class ShellInTerminalIT {
       tmux.awaitLine("finding +findings");
       tmux.press("logdiff> findings", "s");
       tmux.press("logdiff>", "Enter");
-      tmux.awaitLine(" +1  foo-0  lost-abort-marker  at 5, p2000");
+      tmux.awaitLine(" +1  foo-0  lost-abort-marker  offset 5, producer 2000");
       tmux.press("logdiff> finding 1", "finding ", "Tab");
       tmux.press(MORE, "Enter");
       tmux.press(MORE, "Space");
